@@ -56,7 +56,7 @@ func TestPuzzle_failover(t *testing.T) {
 		if err := errors.Join(err, byToken.Write(a, 80, tokenA)); err != nil {
 			t.Error(err)
 		}
-		if err := byVersion.Write(a, 80, 1); !errors.Is(err, variants.RowVersionedErrRefused) {
+		if err := byVersion.Write(a, 80, 1); !errors.Is(err, variants.ErrRowVersionedRefused) {
 			t.Errorf("A's write with the old version: %v", err)
 		}
 		return nil

@@ -22,7 +22,7 @@ func exported(word string) string { return strings.ToUpper(word[:1]) + word[1:] 
 func unexported(word string) string { return strings.ToLower(word[:1]) + word[1:] }
 
 // Rename starts each top-level name of a source file with the [Prefix] of its folder, so that many such files
-// fit into one package. Unexported names stay unexported. The result is formatted.
+// fit into one package. Unexported names stay unexported, and an error keeps Err in front. The result is formatted.
 func Rename(folder, source string) (string, error) {
 	set := token.NewFileSet()
 	tree, err := parser.ParseFile(set, folder, source, parser.SkipObjectResolution)
@@ -42,7 +42,9 @@ func Rename(folder, source string) (string, error) {
 			continue
 		}
 		name := Prefix(folder) + exported(id.Name)
-		if !id.IsExported() {
+		if rest, isError := strings.CutPrefix(id.Name, "Err"); isError {
+			name = "Err" + Prefix(folder) + rest
+		} else if !id.IsExported() {
 			name = unexported(name)
 		}
 		start := set.Position(id.Pos()).Offset

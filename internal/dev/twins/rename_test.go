@@ -20,7 +20,7 @@ func check(k Key, o other.Key) error {
 	return other.Do(func(Key) { check() })
 }
 
-var _ = check
+var _, ErrHeld = check, other.ErrHeld
 `)
 	if err != nil {
 		t.Fatal(err)
@@ -40,7 +40,7 @@ func noTimerCheck(k NoTimerKey, o other.Key) error {
 	return other.Do(func(NoTimerKey) { check() })
 }
 
-var _ = noTimerCheck
+var _, ErrNoTimerHeld = noTimerCheck, other.ErrHeld
 `
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

@@ -36,7 +36,7 @@ func (k plainKey) Write(ctx context.Context, u resource.Update, w resource.Write
 	} else {
 		err = locks.KeyGuardedKey{Etcd: k.client, Name: k.name}.Write(ctx, value, holder)
 	}
-	if err == locks.KeyGuardedErrRefused || err == locks.KeyCheckLockErrRefused {
+	if err == locks.ErrKeyGuardedRefused || err == locks.ErrKeyCheckLockRefused {
 		return fmt.Errorf("%w: %w", lock.ErrNotHeld, err)
 	}
 	return err

@@ -20,23 +20,23 @@ type plainWrite func(ctx context.Context, value, token int64) error
 // plainRows returns the write of a row and the error with which it refuses, by the parameter resource.
 var plainRows = map[string]func(db *sql.DB, name string) (plainWrite, error){
 	"row": func(db *sql.DB, name string) (plainWrite, error) {
-		return locks.RowRow{DB: db, Name: name}.Write, locks.RowErrRefused
+		return locks.RowRow{DB: db, Name: name}.Write, locks.ErrRowRefused
 	},
 	"row-fenced": func(db *sql.DB, name string) (plainWrite, error) {
-		return locks.RowFencedRow{DB: db, Name: name}.Write, locks.RowFencedErrRefused
+		return locks.RowFencedRow{DB: db, Name: name}.Write, locks.ErrRowFencedRefused
 	},
 	"row-check-lock": func(db *sql.DB, name string) (plainWrite, error) {
-		return locks.RowCheckLockRow{DB: db, Name: name}.Write, locks.RowCheckLockErrRefused
+		return locks.RowCheckLockRow{DB: db, Name: name}.Write, locks.ErrRowCheckLockRefused
 	},
 	"row-check-token": func(db *sql.DB, name string) (plainWrite, error) {
-		return locks.RowCheckTokenRow{DB: db, Name: name}.Write, locks.RowCheckTokenErrRefused
+		return locks.RowCheckTokenRow{DB: db, Name: name}.Write, locks.ErrRowCheckTokenRefused
 	},
 }
 
 // writeVersioned passes the version that the client has read, in place of a token.
 func (r *sqlRegister) writeVersioned(ctx context.Context, value int64) error {
 	err := locks.RowVersionedRow{DB: r.db, Name: r.name}.Write(ctx, value, r.version)
-	if err == locks.RowVersionedErrRefused {
+	if err == locks.ErrRowVersionedRefused {
 		return sqllock.ErrConflict
 	}
 	return err

@@ -7,7 +7,6 @@
 //	go generate ./sim/internal/twin
 package twin
 
-// The first command writes the twins, and the second lists the kinds of lock in the manual.
 //go:generate go test ../../../internal/dev/twins -update
 //go:generate go test ../../script -run TestReferenceIsUpToDate -update
 

@@ -46,7 +46,7 @@ func TestKeyWrite_afterTheLeaseHasEnded(t *testing.T) {
 		must(t, err)
 
 		refusal := price.Write(held, "70", ours)
-		if err := variants.KeyCheckLockKey(price).Write(held, "70", variants.KeyCheckLockHolder(ours)); err != variants.KeyCheckLockErrRefused {
+		if err := variants.KeyCheckLockKey(price).Write(held, "70", variants.KeyCheckLockHolder(ours)); err != variants.ErrKeyCheckLockRefused {
 			t.Errorf("the write that reads its lock key returned %v, want the refusal", err)
 		}
 		wantPrice("80")

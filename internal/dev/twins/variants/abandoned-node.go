@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	AbandonedNodeErrHeld = errors.New("the lock is held")
+	ErrAbandonedNodeHeld = errors.New("the lock is held")
 	// ErrLost means that the lock, or our wait for it, ended early.
-	AbandonedNodeErrLost = errors.New("the lock was lost")
+	ErrAbandonedNodeLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -65,14 +65,14 @@ func (l AbandonedNodeLock) Do(ctx context.Context, work AbandonedNodeWork) (err 
 		return err
 	}
 	if !exists {
-		return AbandonedNodeErrLost
+		return ErrAbandonedNodeLost
 	}
 
 	// Check while we wait, too. Our server can list an outdated queue, so
 	// being first in it does not prove that our session is alive.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	go l.watchdog(held, conn, node, began, func() { stop(AbandonedNodeErrLost) })
+	go l.watchdog(held, conn, node, began, func() { stop(ErrAbandonedNodeLost) })
 
 	err = l.awaitTurn(held, conn, node)
 	if err == nil {
@@ -85,8 +85,8 @@ func (l AbandonedNodeLock) Do(ctx context.Context, work AbandonedNodeWork) (err 
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func abandonedNodeLoss(held context.Context) error {
-	if context.Cause(held) == AbandonedNodeErrLost {
-		return AbandonedNodeErrLost
+	if context.Cause(held) == ErrAbandonedNodeLost {
+		return ErrAbandonedNodeLost
 	}
 	return nil
 }
@@ -119,7 +119,7 @@ func (l AbandonedNodeLock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		case ahead == "":
 			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
-			return AbandonedNodeErrHeld
+			return ErrAbandonedNodeHeld
 		}
 		_, _, changed, err := conn.GetW(ahead) // sets a watch
 		if err == zk.ErrNoNode {
@@ -130,7 +130,7 @@ func (l AbandonedNodeLock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		select {
 		case <-changed: // list again: it may be a waiter that gave up
 		case <-giveUp:
-			return AbandonedNodeErrHeld
+			return ErrAbandonedNodeHeld
 		case <-ctx.Done():
 		}
 	}
@@ -147,7 +147,7 @@ func (l AbandonedNodeLock) predecessor(conn *zk.Conn, node string) (string, erro
 	place := slices.Index(queue, path.Base(node))
 	switch place {
 	case -1:
-		return "", AbandonedNodeErrLost // our node is gone
+		return "", ErrAbandonedNodeLost // our node is gone
 	case 0:
 		return "", nil
 	}
@@ -175,7 +175,7 @@ func (l AbandonedNodeLock) watchdog(ctx context.Context, conn *zk.Conn, node str
 		err := abandonedNodeCheck(conn, node) // expiry fires even if this hangs
 		if err == nil {
 			expiry.Reset(time.Until(sent.Add(l.TTL / 2)))
-		} else if err == AbandonedNodeErrLost {
+		} else if err == ErrAbandonedNodeLost {
 			lost()
 			return
 		}
@@ -193,7 +193,7 @@ func abandonedNodeCheck(conn *zk.Conn, node string) error {
 	// our name can then belong to another session.
 	_, stat, err := conn.Get(node)
 	if err == nil && stat.EphemeralOwner != conn.SessionID() {
-		return AbandonedNodeErrLost
+		return ErrAbandonedNodeLost
 	}
 	return abandonedNodeLostIfGone(err)
 }
@@ -207,7 +207,7 @@ func abandonedNodeRelease(conn *zk.Conn, node string) error {
 // lostIfGone returns ErrLost if err means that our node no longer exists.
 func abandonedNodeLostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
-		return AbandonedNodeErrLost
+		return ErrAbandonedNodeLost
 	}
 	return err
 }
@@ -223,7 +223,7 @@ func abandonedNodeSleep(ctx context.Context, d time.Duration) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func abandonedNodeCombine(err, next error) error {
-	if errors.Is(err, AbandonedNodeErrLost) && errors.Is(next, AbandonedNodeErrLost) {
+	if errors.Is(err, ErrAbandonedNodeLost) && errors.Is(next, ErrAbandonedNodeLost) {
 		return err
 	}
 	return errors.Join(err, next)

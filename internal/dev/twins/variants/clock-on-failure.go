@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	ClockOnFailureErrHeld = errors.New("the lock is held")
+	ErrClockOnFailureHeld = errors.New("the lock is held")
 	// ErrLost means that the lock ended before we released it.
-	ClockOnFailureErrLost = errors.New("the lock was lost")
+	ErrClockOnFailureLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -60,15 +60,15 @@ func (l ClockOnFailureLock) Do(ctx context.Context, work ClockOnFailureWork) (er
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	go l.watchdog(held, ours, func() { stop(ClockOnFailureErrLost) })
+	go l.watchdog(held, ours, func() { stop(ErrClockOnFailureLost) })
 	err = work(held)
 	return clockOnFailureCombine(err, clockOnFailureLoss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func clockOnFailureLoss(held context.Context) error {
-	if context.Cause(held) == ClockOnFailureErrLost {
-		return ClockOnFailureErrLost
+	if context.Cause(held) == ErrClockOnFailureLost {
+		return ErrClockOnFailureLost
 	}
 	return nil
 }
@@ -78,13 +78,13 @@ func (l ClockOnFailureLock) acquire(ctx context.Context) (clockOnFailureLease, e
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != ClockOnFailureErrHeld {
+		if err != ErrClockOnFailureHeld {
 			return ours, err
 		}
 		select {
 		case <-time.After(l.Poll):
 		case <-giveUp:
-			return clockOnFailureLease{}, ClockOnFailureErrHeld
+			return clockOnFailureLease{}, ErrClockOnFailureHeld
 		case <-ctx.Done():
 		}
 	}
@@ -100,7 +100,7 @@ func (l ClockOnFailureLock) try(ctx context.Context) (clockOnFailureLease, error
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return clockOnFailureLease{}, ClockOnFailureErrHeld
+		return clockOnFailureLease{}, ErrClockOnFailureHeld
 	}
 	return clockOnFailureLease{owner, sent}, err
 }
@@ -115,7 +115,7 @@ func (l ClockOnFailureLock) watchdog(ctx context.Context, ours clockOnFailureLea
 		err := l.renew(ctx, ours)
 		if err == nil {
 			end = ours.sent.Add(l.TTL)
-		} else if err == ClockOnFailureErrLost || time.Until(end) <= 0 {
+		} else if err == ErrClockOnFailureLost || time.Until(end) <= 0 {
 			lost()
 			return
 		}
@@ -134,7 +134,7 @@ func (l ClockOnFailureLock) renew(ctx context.Context, ours clockOnFailureLease)
 	renewed, err := l.Redis.Eval(ctx, clockOnFailureRenewScript, []string{l.Key},
 		ours.owner, l.TTL.Milliseconds()).Bool()
 	if err == nil && !renewed {
-		return ClockOnFailureErrLost
+		return ErrClockOnFailureLost
 	}
 	return err
 }
@@ -152,7 +152,7 @@ func (l ClockOnFailureLock) release(ctx context.Context, ours clockOnFailureLeas
 	deleted, err := l.Redis.Eval(ctx, clockOnFailureReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return ClockOnFailureErrLost
+		return ErrClockOnFailureLost
 	}
 	return err
 }
@@ -168,7 +168,7 @@ func clockOnFailureSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func clockOnFailureCombine(err, next error) error {
-	if errors.Is(err, ClockOnFailureErrLost) && errors.Is(next, ClockOnFailureErrLost) {
+	if errors.Is(err, ErrClockOnFailureLost) && errors.Is(next, ErrClockOnFailureLost) {
 		return err
 	}
 	return errors.Join(err, next)

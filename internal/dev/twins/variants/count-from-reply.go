@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	CountFromReplyErrHeld = errors.New("the lock is held")
+	ErrCountFromReplyHeld = errors.New("the lock is held")
 	// ErrLost means that the lock ended before we released it.
-	CountFromReplyErrLost = errors.New("the lock was lost")
+	ErrCountFromReplyLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -59,7 +59,7 @@ func (l CountFromReplyLock) Do(ctx context.Context, work CountFromReplyWork) (er
 	defer func() { err = countFromReplyCombine(err, l.release(ctx, ours)) }()
 
 	expiry := time.Now().Add(l.TTL) // counted from the reply
-	held, stop := context.WithDeadlineCause(ctx, expiry, CountFromReplyErrLost)
+	held, stop := context.WithDeadlineCause(ctx, expiry, ErrCountFromReplyLost)
 	defer stop()
 	err = work(held)
 	return countFromReplyCombine(err, countFromReplyLoss(held))
@@ -67,8 +67,8 @@ func (l CountFromReplyLock) Do(ctx context.Context, work CountFromReplyWork) (er
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func countFromReplyLoss(held context.Context) error {
-	if context.Cause(held) == CountFromReplyErrLost {
-		return CountFromReplyErrLost
+	if context.Cause(held) == ErrCountFromReplyLost {
+		return ErrCountFromReplyLost
 	}
 	return nil
 }
@@ -78,13 +78,13 @@ func (l CountFromReplyLock) acquire(ctx context.Context) (countFromReplyLease, e
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != CountFromReplyErrHeld {
+		if err != ErrCountFromReplyHeld {
 			return ours, err
 		}
 		select {
 		case <-time.After(l.Poll):
 		case <-giveUp:
-			return countFromReplyLease{}, CountFromReplyErrHeld
+			return countFromReplyLease{}, ErrCountFromReplyHeld
 		case <-ctx.Done():
 		}
 	}
@@ -100,7 +100,7 @@ func (l CountFromReplyLock) try(ctx context.Context) (countFromReplyLease, error
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return countFromReplyLease{}, CountFromReplyErrHeld
+		return countFromReplyLease{}, ErrCountFromReplyHeld
 	}
 	return countFromReplyLease{owner, sent}, err
 }
@@ -119,14 +119,14 @@ func (l CountFromReplyLock) release(ctx context.Context, ours countFromReplyLeas
 	deleted, err := l.Redis.Eval(ctx, countFromReplyReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return CountFromReplyErrLost
+		return ErrCountFromReplyLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func countFromReplyCombine(err, next error) error {
-	if errors.Is(err, CountFromReplyErrLost) && errors.Is(next, CountFromReplyErrLost) {
+	if errors.Is(err, ErrCountFromReplyLost) && errors.Is(next, ErrCountFromReplyLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	DelInTimeErrHeld = errors.New("the lock is held")
+	ErrDelInTimeHeld = errors.New("the lock is held")
 	// ErrLost means that the lock ended before we released it.
-	DelInTimeErrLost = errors.New("the lock was lost")
+	ErrDelInTimeLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -59,7 +59,7 @@ func (l DelInTimeLock) Do(ctx context.Context, work DelInTimeWork) (err error) {
 	defer func() { err = delInTimeCombine(err, l.release(ctx, ours)) }()
 
 	expiry := ours.sent.Add(l.TTL) // counted from before the request
-	held, stop := context.WithDeadlineCause(ctx, expiry, DelInTimeErrLost)
+	held, stop := context.WithDeadlineCause(ctx, expiry, ErrDelInTimeLost)
 	defer stop()
 	err = work(held)
 	return delInTimeCombine(err, delInTimeLoss(held))
@@ -67,8 +67,8 @@ func (l DelInTimeLock) Do(ctx context.Context, work DelInTimeWork) (err error) {
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func delInTimeLoss(held context.Context) error {
-	if context.Cause(held) == DelInTimeErrLost {
-		return DelInTimeErrLost
+	if context.Cause(held) == ErrDelInTimeLost {
+		return ErrDelInTimeLost
 	}
 	return nil
 }
@@ -78,13 +78,13 @@ func (l DelInTimeLock) acquire(ctx context.Context) (delInTimeLease, error) {
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != DelInTimeErrHeld {
+		if err != ErrDelInTimeHeld {
 			return ours, err
 		}
 		select {
 		case <-time.After(l.Poll):
 		case <-giveUp:
-			return delInTimeLease{}, DelInTimeErrHeld
+			return delInTimeLease{}, ErrDelInTimeHeld
 		case <-ctx.Done():
 		}
 	}
@@ -100,7 +100,7 @@ func (l DelInTimeLock) try(ctx context.Context) (delInTimeLease, error) {
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return delInTimeLease{}, DelInTimeErrHeld
+		return delInTimeLease{}, ErrDelInTimeHeld
 	}
 	return delInTimeLease{owner, sent}, err
 }
@@ -110,18 +110,18 @@ func (l DelInTimeLock) release(ctx context.Context, ours delInTimeLease) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), l.TTL/3)
 	defer cancel()
 	if time.Until(ours.sent.Add(l.TTL)) <= 0 { // our lease is over
-		return DelInTimeErrLost
+		return ErrDelInTimeLost
 	}
 	deleted, err := l.Redis.Do(ctx, "DEL", l.Key).Bool()
 	if err == nil && !deleted {
-		return DelInTimeErrLost
+		return ErrDelInTimeLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func delInTimeCombine(err, next error) error {
-	if errors.Is(err, DelInTimeErrLost) && errors.Is(next, DelInTimeErrLost) {
+	if errors.Is(err, ErrDelInTimeLost) && errors.Is(next, ErrDelInTimeLost) {
 		return err
 	}
 	return errors.Join(err, next)

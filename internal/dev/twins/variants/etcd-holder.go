@@ -19,9 +19,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	EtcdHolderErrHeld = errors.New("the lock is held")
+	ErrEtcdHolderHeld = errors.New("the lock is held")
 	// ErrLost means that the lock, or our wait for it, ended early.
-	EtcdHolderErrLost = errors.New("the lock was lost")
+	ErrEtcdHolderLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -61,7 +61,7 @@ func (l EtcdHolderLock) Do(ctx context.Context, work EtcdHolderWork) (err error)
 	// Renew from now on: a waiter's key needs the lease too.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	go l.watchdog(held, ours, func() { stop(EtcdHolderErrLost) })
+	go l.watchdog(held, ours, func() { stop(ErrEtcdHolderLost) })
 
 	key, revision, err := l.join(held, ours)
 	if err == nil {
@@ -75,8 +75,8 @@ func (l EtcdHolderLock) Do(ctx context.Context, work EtcdHolderWork) (err error)
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func etcdHolderLoss(held context.Context) error {
-	if context.Cause(held) == EtcdHolderErrLost {
-		return EtcdHolderErrLost
+	if context.Cause(held) == ErrEtcdHolderLost {
+		return ErrEtcdHolderLost
 	}
 	return nil
 }
@@ -119,11 +119,11 @@ func (l EtcdHolderLock) awaitTurn(ctx context.Context, revision int64) error {
 		case err != nil:
 			return err
 		case len(got.Kvs) == 0 || got.Kvs[0].CreateRevision != revision:
-			return EtcdHolderErrLost // our key is gone: its lease may have ended
+			return ErrEtcdHolderLost // our key is gone: its lease may have ended
 		case len(got.Kvs) == 1:
 			return nil // nobody is ahead of us, so we have the lock
 		case l.Wait == 0:
-			return EtcdHolderErrHeld
+			return ErrEtcdHolderHeld
 		}
 		// Watch from just after our read, so that we miss no change. The
 		// channel is also closed when ctx ends.
@@ -135,7 +135,7 @@ func (l EtcdHolderLock) awaitTurn(ctx context.Context, revision int64) error {
 				etcdHolderSleepUntil(ctx, time.Now().Add(time.Second))
 			}
 		case <-giveUp:
-			return EtcdHolderErrHeld
+			return ErrEtcdHolderHeld
 		}
 	}
 }
@@ -184,7 +184,7 @@ func (l EtcdHolderLock) release(ctx context.Context, ours etcdHolderLease) error
 	defer cancel()
 	_, err := l.Etcd.Revoke(ctx, ours.id)
 	if err == rpctypes.ErrLeaseNotFound {
-		return EtcdHolderErrLost
+		return ErrEtcdHolderLost
 	}
 	return err
 }
@@ -200,7 +200,7 @@ func etcdHolderSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func etcdHolderCombine(err, next error) error {
-	if errors.Is(err, EtcdHolderErrLost) && errors.Is(next, EtcdHolderErrLost) {
+	if errors.Is(err, ErrEtcdHolderLost) && errors.Is(next, ErrEtcdHolderLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	GetThenDeleteErrHeld = errors.New("the lock is held")
+	ErrGetThenDeleteHeld = errors.New("the lock is held")
 	// ErrLost means that the lock ended before we released it.
-	GetThenDeleteErrLost = errors.New("the lock was lost")
+	ErrGetThenDeleteLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -59,7 +59,7 @@ func (l GetThenDeleteLock) Do(ctx context.Context, work GetThenDeleteWork) (err 
 	defer func() { err = getThenDeleteCombine(err, l.release(ctx, ours)) }()
 
 	expiry := ours.sent.Add(l.TTL) // counted from before the request
-	held, stop := context.WithDeadlineCause(ctx, expiry, GetThenDeleteErrLost)
+	held, stop := context.WithDeadlineCause(ctx, expiry, ErrGetThenDeleteLost)
 	defer stop()
 	err = work(held)
 	return getThenDeleteCombine(err, getThenDeleteLoss(held))
@@ -67,8 +67,8 @@ func (l GetThenDeleteLock) Do(ctx context.Context, work GetThenDeleteWork) (err 
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func getThenDeleteLoss(held context.Context) error {
-	if context.Cause(held) == GetThenDeleteErrLost {
-		return GetThenDeleteErrLost
+	if context.Cause(held) == ErrGetThenDeleteLost {
+		return ErrGetThenDeleteLost
 	}
 	return nil
 }
@@ -78,13 +78,13 @@ func (l GetThenDeleteLock) acquire(ctx context.Context) (getThenDeleteLease, err
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != GetThenDeleteErrHeld {
+		if err != ErrGetThenDeleteHeld {
 			return ours, err
 		}
 		select {
 		case <-time.After(l.Poll):
 		case <-giveUp:
-			return getThenDeleteLease{}, GetThenDeleteErrHeld
+			return getThenDeleteLease{}, ErrGetThenDeleteHeld
 		case <-ctx.Done():
 		}
 	}
@@ -100,7 +100,7 @@ func (l GetThenDeleteLock) try(ctx context.Context) (getThenDeleteLease, error) 
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return getThenDeleteLease{}, GetThenDeleteErrHeld
+		return getThenDeleteLease{}, ErrGetThenDeleteHeld
 	}
 	return getThenDeleteLease{owner, sent}, err
 }
@@ -109,18 +109,18 @@ func (l GetThenDeleteLock) try(ctx context.Context) (getThenDeleteLease, error) 
 func (l GetThenDeleteLock) release(ctx context.Context, ours getThenDeleteLease) error {
 	ctx = context.WithoutCancel(ctx) // ReadTimeout limits each request
 	if l.Redis.Get(ctx, l.Key).Val() != ours.owner {
-		return GetThenDeleteErrLost
+		return ErrGetThenDeleteLost
 	}
 	deleted, err := l.Redis.Do(ctx, "DEL", l.Key).Bool()
 	if err == nil && !deleted {
-		return GetThenDeleteErrLost
+		return ErrGetThenDeleteLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func getThenDeleteCombine(err, next error) error {
-	if errors.Is(err, GetThenDeleteErrLost) && errors.Is(next, GetThenDeleteErrLost) {
+	if errors.Is(err, ErrGetThenDeleteLost) && errors.Is(next, ErrGetThenDeleteLost) {
 		return err
 	}
 	return errors.Join(err, next)

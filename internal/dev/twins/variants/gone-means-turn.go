@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	GoneMeansTurnErrHeld = errors.New("the lock is held")
+	ErrGoneMeansTurnHeld = errors.New("the lock is held")
 	// ErrLost means that the lock, or our wait for it, ended early.
-	GoneMeansTurnErrLost = errors.New("the lock was lost")
+	ErrGoneMeansTurnLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -67,14 +67,14 @@ func (l GoneMeansTurnLock) Do(ctx context.Context, work GoneMeansTurnWork) (err 
 		return err
 	}
 	if !exists {
-		return GoneMeansTurnErrLost
+		return ErrGoneMeansTurnLost
 	}
 
 	// Check while we wait, too. Our server can list an outdated queue, so
 	// being first in it does not prove that our session is alive.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	go l.watchdog(held, conn, node, began, func() { stop(GoneMeansTurnErrLost) })
+	go l.watchdog(held, conn, node, began, func() { stop(ErrGoneMeansTurnLost) })
 
 	err = l.awaitTurn(held, conn, node)
 	if err == nil {
@@ -85,8 +85,8 @@ func (l GoneMeansTurnLock) Do(ctx context.Context, work GoneMeansTurnWork) (err 
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func goneMeansTurnLoss(held context.Context) error {
-	if context.Cause(held) == GoneMeansTurnErrLost {
-		return GoneMeansTurnErrLost
+	if context.Cause(held) == ErrGoneMeansTurnLost {
+		return ErrGoneMeansTurnLost
 	}
 	return nil
 }
@@ -119,7 +119,7 @@ func (l GoneMeansTurnLock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		case ahead == "":
 			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
-			return GoneMeansTurnErrHeld
+			return ErrGoneMeansTurnHeld
 		}
 		_, _, changed, err := conn.GetW(ahead) // sets a watch
 		if err == zk.ErrNoNode {
@@ -131,7 +131,7 @@ func (l GoneMeansTurnLock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		case <-changed:
 			return nil // that node has gone, so it is our turn
 		case <-giveUp:
-			return GoneMeansTurnErrHeld
+			return ErrGoneMeansTurnHeld
 		case <-ctx.Done():
 		}
 	}
@@ -148,7 +148,7 @@ func (l GoneMeansTurnLock) predecessor(conn *zk.Conn, node string) (string, erro
 	place := slices.Index(queue, path.Base(node))
 	switch place {
 	case -1:
-		return "", GoneMeansTurnErrLost // our node is gone
+		return "", ErrGoneMeansTurnLost // our node is gone
 	case 0:
 		return "", nil
 	}
@@ -176,7 +176,7 @@ func (l GoneMeansTurnLock) watchdog(ctx context.Context, conn *zk.Conn, node str
 		err := goneMeansTurnCheck(conn, node) // expiry fires even if this hangs
 		if err == nil {
 			expiry.Reset(time.Until(sent.Add(l.TTL / 2)))
-		} else if err == GoneMeansTurnErrLost {
+		} else if err == ErrGoneMeansTurnLost {
 			lost()
 			return
 		}
@@ -194,7 +194,7 @@ func goneMeansTurnCheck(conn *zk.Conn, node string) error {
 	// our name can then belong to another session.
 	_, stat, err := conn.Get(node)
 	if err == nil && stat.EphemeralOwner != conn.SessionID() {
-		return GoneMeansTurnErrLost
+		return ErrGoneMeansTurnLost
 	}
 	return goneMeansTurnLostIfGone(err)
 }
@@ -208,7 +208,7 @@ func goneMeansTurnRelease(conn *zk.Conn, node string) error {
 // lostIfGone returns ErrLost if err means that our node no longer exists.
 func goneMeansTurnLostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
-		return GoneMeansTurnErrLost
+		return ErrGoneMeansTurnLost
 	}
 	return err
 }
@@ -224,7 +224,7 @@ func goneMeansTurnSleep(ctx context.Context, d time.Duration) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func goneMeansTurnCombine(err, next error) error {
-	if errors.Is(err, GoneMeansTurnErrLost) && errors.Is(next, GoneMeansTurnErrLost) {
+	if errors.Is(err, ErrGoneMeansTurnLost) && errors.Is(next, ErrGoneMeansTurnLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	ImmortalSessionErrHeld = errors.New("the lock is held")
+	ErrImmortalSessionHeld = errors.New("the lock is held")
 	// ErrLost means that the lock, or our wait for it, ended early.
-	ImmortalSessionErrLost = errors.New("the lock was lost")
+	ErrImmortalSessionLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -66,7 +66,7 @@ func (l ImmortalSessionLock) Do(ctx context.Context, work ImmortalSessionWork) (
 		return err
 	}
 	if !exists {
-		return ImmortalSessionErrLost
+		return ErrImmortalSessionLost
 	}
 
 	if err := l.awaitTurn(ctx, conn, node); err != nil {
@@ -103,7 +103,7 @@ func (l ImmortalSessionLock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		case ahead == "":
 			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
-			return ImmortalSessionErrHeld
+			return ErrImmortalSessionHeld
 		}
 		_, _, changed, err := conn.GetW(ahead) // sets a watch
 		if err == zk.ErrNoNode {
@@ -114,7 +114,7 @@ func (l ImmortalSessionLock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		select {
 		case <-changed: // list again: it may be a waiter that gave up
 		case <-giveUp:
-			return ImmortalSessionErrHeld
+			return ErrImmortalSessionHeld
 		case <-ctx.Done():
 		}
 	}
@@ -131,7 +131,7 @@ func (l ImmortalSessionLock) predecessor(conn *zk.Conn, node string) (string, er
 	place := slices.Index(queue, path.Base(node))
 	switch place {
 	case -1:
-		return "", ImmortalSessionErrLost // our node is gone
+		return "", ErrImmortalSessionLost // our node is gone
 	case 0:
 		return "", nil
 	}
@@ -147,14 +147,14 @@ func immortalSessionRelease(conn *zk.Conn, node string) error {
 // lostIfGone returns ErrLost if err means that our node no longer exists.
 func immortalSessionLostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
-		return ImmortalSessionErrLost
+		return ErrImmortalSessionLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func immortalSessionCombine(err, next error) error {
-	if errors.Is(err, ImmortalSessionErrLost) && errors.Is(next, ImmortalSessionErrLost) {
+	if errors.Is(err, ErrImmortalSessionLost) && errors.Is(next, ErrImmortalSessionLost) {
 		return err
 	}
 	return errors.Join(err, next)

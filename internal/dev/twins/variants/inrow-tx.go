@@ -16,7 +16,7 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	InrowTxErrHeld = errors.New("the lock is held")
+	ErrInrowTxHeld = errors.New("the lock is held")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -86,7 +86,7 @@ func (l InrowTxLock) acquire(ctx context.Context, tx *sql.Tx) error {
 	result, err := tx.ExecContext(ctx, query)
 	var pg inrowTxPostgresError
 	if errors.As(err, &pg) && pg.SQLState() == inrowTxLockNotAvailable {
-		return InrowTxErrHeld
+		return ErrInrowTxHeld
 	}
 	if err != nil {
 		return err

@@ -16,9 +16,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	InsertOnlyErrHeld = errors.New("the lock is held")
+	ErrInsertOnlyHeld = errors.New("the lock is held")
 	// ErrLost means that the lock ended before we released it.
-	InsertOnlyErrLost = errors.New("the lock was lost")
+	ErrInsertOnlyLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -64,13 +64,13 @@ func (l InsertOnlyLock) acquire(ctx context.Context) (insertOnlyLease, error) {
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != InsertOnlyErrHeld {
+		if err != ErrInsertOnlyHeld {
 			return ours, err
 		}
 		select {
 		case <-time.After(l.Poll):
 		case <-giveUp:
-			return insertOnlyLease{}, InsertOnlyErrHeld
+			return insertOnlyLease{}, ErrInsertOnlyHeld
 		case <-ctx.Done():
 		}
 	}
@@ -91,7 +91,7 @@ func (l InsertOnlyLock) try(ctx context.Context) (insertOnlyLease, error) {
 	err := l.DB.QueryRowContext(ctx, insertOnlyAcquireSQL,
 		l.Key, ours.owner).Scan(&ours.token)
 	if err == sql.ErrNoRows { // neither inserted nor updated
-		return insertOnlyLease{}, InsertOnlyErrHeld
+		return insertOnlyLease{}, ErrInsertOnlyHeld
 	}
 	return ours, err
 }
@@ -113,14 +113,14 @@ func (l InsertOnlyLock) release(ctx context.Context, ours insertOnlyLease) error
 func insertOnlyCheckOurs(result sql.Result) error {
 	rows, err := result.RowsAffected()
 	if err == nil && rows == 0 {
-		return InsertOnlyErrLost
+		return ErrInsertOnlyLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func insertOnlyCombine(err, next error) error {
-	if errors.Is(err, InsertOnlyErrLost) && errors.Is(next, InsertOnlyErrLost) {
+	if errors.Is(err, ErrInsertOnlyLost) && errors.Is(next, ErrInsertOnlyLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -16,9 +16,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	MixedClocksErrHeld = errors.New("the lock is held")
+	ErrMixedClocksHeld = errors.New("the lock is held")
 	// ErrLost means that the lock ended before we released it.
-	MixedClocksErrLost = errors.New("the lock was lost")
+	ErrMixedClocksLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -59,15 +59,15 @@ func (l MixedClocksLock) Do(ctx context.Context, work MixedClocksWork) (err erro
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	go l.watchdog(held, ours, func() { stop(MixedClocksErrLost) })
+	go l.watchdog(held, ours, func() { stop(ErrMixedClocksLost) })
 	err = work(held, ours.token)
 	return mixedClocksCombine(err, mixedClocksLoss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func mixedClocksLoss(held context.Context) error {
-	if context.Cause(held) == MixedClocksErrLost {
-		return MixedClocksErrLost
+	if context.Cause(held) == ErrMixedClocksLost {
+		return ErrMixedClocksLost
 	}
 	return nil
 }
@@ -77,13 +77,13 @@ func (l MixedClocksLock) acquire(ctx context.Context) (mixedClocksLease, error) 
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != MixedClocksErrHeld {
+		if err != ErrMixedClocksHeld {
 			return ours, err
 		}
 		select {
 		case <-time.After(l.Poll):
 		case <-giveUp:
-			return mixedClocksLease{}, MixedClocksErrHeld
+			return mixedClocksLease{}, ErrMixedClocksHeld
 		case <-ctx.Done():
 		}
 	}
@@ -107,7 +107,7 @@ func (l MixedClocksLock) try(ctx context.Context) (mixedClocksLease, error) {
 	err := l.DB.QueryRowContext(ctx, mixedClocksAcquireSQL,
 		l.Key, ours.owner, l.TTL.Milliseconds(), now).Scan(&ours.token)
 	if err == sql.ErrNoRows { // neither inserted nor updated
-		return mixedClocksLease{}, MixedClocksErrHeld
+		return mixedClocksLease{}, ErrMixedClocksHeld
 	}
 	return ours, err
 }
@@ -124,7 +124,7 @@ func (l MixedClocksLock) watchdog(ctx context.Context, ours mixedClocksLease, lo
 		err := l.renew(ctx, ours)
 		if err == nil {
 			expiry.Reset(time.Until(ours.sent.Add(l.TTL)))
-		} else if err == MixedClocksErrLost {
+		} else if err == ErrMixedClocksLost {
 			lost()
 			return
 		}
@@ -164,7 +164,7 @@ func (l MixedClocksLock) release(ctx context.Context, ours mixedClocksLease) err
 func mixedClocksCheckOurs(result sql.Result) error {
 	rows, err := result.RowsAffected()
 	if err == nil && rows == 0 {
-		return MixedClocksErrLost
+		return ErrMixedClocksLost
 	}
 	return err
 }
@@ -180,7 +180,7 @@ func mixedClocksSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func mixedClocksCombine(err, next error) error {
-	if errors.Is(err, MixedClocksErrLost) && errors.Is(next, MixedClocksErrLost) {
+	if errors.Is(err, ErrMixedClocksLost) && errors.Is(next, ErrMixedClocksLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -19,9 +19,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	NoDeadlineErrHeld = errors.New("the lock is held")
+	ErrNoDeadlineHeld = errors.New("the lock is held")
 	// ErrLost means that the lock, or our wait for it, ended early.
-	NoDeadlineErrLost = errors.New("the lock was lost")
+	ErrNoDeadlineLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -61,7 +61,7 @@ func (l NoDeadlineLock) Do(ctx context.Context, work NoDeadlineWork) (err error)
 	// Renew from now on: a waiter's key needs the lease too.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	go l.watchdog(held, ours, func() { stop(NoDeadlineErrLost) })
+	go l.watchdog(held, ours, func() { stop(ErrNoDeadlineLost) })
 
 	revision, err := l.join(held, ours)
 	if err == nil {
@@ -75,8 +75,8 @@ func (l NoDeadlineLock) Do(ctx context.Context, work NoDeadlineWork) (err error)
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func noDeadlineLoss(held context.Context) error {
-	if context.Cause(held) == NoDeadlineErrLost {
-		return NoDeadlineErrLost
+	if context.Cause(held) == ErrNoDeadlineLost {
+		return ErrNoDeadlineLost
 	}
 	return nil
 }
@@ -119,11 +119,11 @@ func (l NoDeadlineLock) awaitTurn(ctx context.Context, revision int64) error {
 		case err != nil:
 			return err
 		case len(got.Kvs) == 0 || got.Kvs[0].CreateRevision != revision:
-			return NoDeadlineErrLost // our key is gone: its lease may have ended
+			return ErrNoDeadlineLost // our key is gone: its lease may have ended
 		case len(got.Kvs) == 1:
 			return nil // nobody is ahead of us, so we have the lock
 		case l.Wait == 0:
-			return NoDeadlineErrHeld
+			return ErrNoDeadlineHeld
 		}
 		// Watch from just after our read, so that we miss no change. The
 		// channel is also closed when ctx ends.
@@ -135,7 +135,7 @@ func (l NoDeadlineLock) awaitTurn(ctx context.Context, revision int64) error {
 				noDeadlineSleepUntil(ctx, time.Now().Add(time.Second))
 			}
 		case <-giveUp:
-			return NoDeadlineErrHeld
+			return ErrNoDeadlineHeld
 		}
 	}
 }
@@ -177,7 +177,7 @@ func (l NoDeadlineLock) release(ctx context.Context, ours noDeadlineLease) error
 	defer cancel()
 	_, err := l.Etcd.Revoke(ctx, ours.id)
 	if err == rpctypes.ErrLeaseNotFound {
-		return NoDeadlineErrLost
+		return ErrNoDeadlineLost
 	}
 	return err
 }
@@ -193,7 +193,7 @@ func noDeadlineSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func noDeadlineCombine(err, next error) error {
-	if errors.Is(err, NoDeadlineErrLost) && errors.Is(next, NoDeadlineErrLost) {
+	if errors.Is(err, ErrNoDeadlineLost) && errors.Is(next, ErrNoDeadlineLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	NoTimerErrHeld = errors.New("the lock is held")
+	ErrNoTimerHeld = errors.New("the lock is held")
 	// ErrLost means that the lock ended before we released it.
-	NoTimerErrLost = errors.New("the lock was lost")
+	ErrNoTimerLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -60,15 +60,15 @@ func (l NoTimerLock) Do(ctx context.Context, work NoTimerWork) (err error) {
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	go l.watchdog(held, ours, func() { stop(NoTimerErrLost) })
+	go l.watchdog(held, ours, func() { stop(ErrNoTimerLost) })
 	err = work(held)
 	return noTimerCombine(err, noTimerLoss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func noTimerLoss(held context.Context) error {
-	if context.Cause(held) == NoTimerErrLost {
-		return NoTimerErrLost
+	if context.Cause(held) == ErrNoTimerLost {
+		return ErrNoTimerLost
 	}
 	return nil
 }
@@ -78,13 +78,13 @@ func (l NoTimerLock) acquire(ctx context.Context) (noTimerLease, error) {
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != NoTimerErrHeld {
+		if err != ErrNoTimerHeld {
 			return ours, err
 		}
 		select {
 		case <-time.After(l.Poll):
 		case <-giveUp:
-			return noTimerLease{}, NoTimerErrHeld
+			return noTimerLease{}, ErrNoTimerHeld
 		case <-ctx.Done():
 		}
 	}
@@ -100,7 +100,7 @@ func (l NoTimerLock) try(ctx context.Context) (noTimerLease, error) {
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return noTimerLease{}, NoTimerErrHeld
+		return noTimerLease{}, ErrNoTimerHeld
 	}
 	return noTimerLease{owner, sent}, err
 }
@@ -112,7 +112,7 @@ func (l NoTimerLock) watchdog(ctx context.Context, ours noTimerLease, lost func(
 	for noTimerSleepUntil(ctx, ours.sent.Add(l.TTL/3)) {
 		ours.sent = time.Now()
 		err := l.renew(ctx, ours)
-		if err == NoTimerErrLost {
+		if err == ErrNoTimerLost {
 			lost()
 			return
 		}
@@ -131,7 +131,7 @@ func (l NoTimerLock) renew(ctx context.Context, ours noTimerLease) error {
 	renewed, err := l.Redis.Eval(ctx, noTimerRenewScript, []string{l.Key},
 		ours.owner, l.TTL.Milliseconds()).Bool()
 	if err == nil && !renewed {
-		return NoTimerErrLost
+		return ErrNoTimerLost
 	}
 	return err
 }
@@ -149,7 +149,7 @@ func (l NoTimerLock) release(ctx context.Context, ours noTimerLease) error {
 	deleted, err := l.Redis.Eval(ctx, noTimerReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return NoTimerErrLost
+		return ErrNoTimerLost
 	}
 	return err
 }
@@ -165,7 +165,7 @@ func noTimerSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func noTimerCombine(err, next error) error {
-	if errors.Is(err, NoTimerErrLost) && errors.Is(next, NoTimerErrLost) {
+	if errors.Is(err, ErrNoTimerLost) && errors.Is(next, ErrNoTimerLost) {
 		return err
 	}
 	return errors.Join(err, next)

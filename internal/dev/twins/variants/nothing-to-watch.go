@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	NothingToWatchErrHeld = errors.New("the lock is held")
+	ErrNothingToWatchHeld = errors.New("the lock is held")
 	// ErrLost means that the lock, or our wait for it, ended early.
-	NothingToWatchErrLost = errors.New("the lock was lost")
+	ErrNothingToWatchLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -67,14 +67,14 @@ func (l NothingToWatchLock) Do(ctx context.Context, work NothingToWatchWork) (er
 		return err
 	}
 	if !exists {
-		return NothingToWatchErrLost
+		return ErrNothingToWatchLost
 	}
 
 	// Check while we wait, too. Our server can list an outdated queue, so
 	// being first in it does not prove that our session is alive.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	go l.watchdog(held, conn, node, began, func() { stop(NothingToWatchErrLost) })
+	go l.watchdog(held, conn, node, began, func() { stop(ErrNothingToWatchLost) })
 
 	err = l.awaitTurn(held, conn, node)
 	if err == nil {
@@ -85,8 +85,8 @@ func (l NothingToWatchLock) Do(ctx context.Context, work NothingToWatchWork) (er
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func nothingToWatchLoss(held context.Context) error {
-	if context.Cause(held) == NothingToWatchErrLost {
-		return NothingToWatchErrLost
+	if context.Cause(held) == ErrNothingToWatchLost {
+		return ErrNothingToWatchLost
 	}
 	return nil
 }
@@ -119,7 +119,7 @@ func (l NothingToWatchLock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		case ahead == "":
 			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
-			return NothingToWatchErrHeld
+			return ErrNothingToWatchHeld
 		}
 		_, _, changed, err := conn.GetW(ahead) // sets a watch
 		if err == zk.ErrNoNode {
@@ -130,7 +130,7 @@ func (l NothingToWatchLock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		select {
 		case <-changed: // list again: it may be a waiter that gave up
 		case <-giveUp:
-			return NothingToWatchErrHeld
+			return ErrNothingToWatchHeld
 		case <-ctx.Done():
 		}
 	}
@@ -147,7 +147,7 @@ func (l NothingToWatchLock) predecessor(conn *zk.Conn, node string) (string, err
 	place := slices.Index(queue, path.Base(node))
 	switch place {
 	case -1:
-		return "", NothingToWatchErrLost // our node is gone
+		return "", ErrNothingToWatchLost // our node is gone
 	case 0:
 		return "", nil
 	}
@@ -175,7 +175,7 @@ func (l NothingToWatchLock) watchdog(ctx context.Context, conn *zk.Conn, node st
 		err := nothingToWatchCheck(conn, node) // expiry fires even if this hangs
 		if err == nil {
 			expiry.Reset(time.Until(sent.Add(l.TTL / 2)))
-		} else if err == NothingToWatchErrLost {
+		} else if err == ErrNothingToWatchLost {
 			lost()
 			return
 		}
@@ -193,7 +193,7 @@ func nothingToWatchCheck(conn *zk.Conn, node string) error {
 	// our name can then belong to another session.
 	_, stat, err := conn.Get(node)
 	if err == nil && stat.EphemeralOwner != conn.SessionID() {
-		return NothingToWatchErrLost
+		return ErrNothingToWatchLost
 	}
 	return nothingToWatchLostIfGone(err)
 }
@@ -207,7 +207,7 @@ func nothingToWatchRelease(conn *zk.Conn, node string) error {
 // lostIfGone returns ErrLost if err means that our node no longer exists.
 func nothingToWatchLostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
-		return NothingToWatchErrLost
+		return ErrNothingToWatchLost
 	}
 	return err
 }
@@ -223,7 +223,7 @@ func nothingToWatchSleep(ctx context.Context, d time.Duration) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func nothingToWatchCombine(err, next error) error {
-	if errors.Is(err, NothingToWatchErrLost) && errors.Is(next, NothingToWatchErrLost) {
+	if errors.Is(err, ErrNothingToWatchLost) && errors.Is(next, ErrNothingToWatchLost) {
 		return err
 	}
 	return errors.Join(err, next)

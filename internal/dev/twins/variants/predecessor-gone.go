@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	PredecessorGoneErrHeld = errors.New("the lock is held")
+	ErrPredecessorGoneHeld = errors.New("the lock is held")
 	// ErrLost means that the lock, or our wait for it, ended early.
-	PredecessorGoneErrLost = errors.New("the lock was lost")
+	ErrPredecessorGoneLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -67,14 +67,14 @@ func (l PredecessorGoneLock) Do(ctx context.Context, work PredecessorGoneWork) (
 		return err
 	}
 	if !exists {
-		return PredecessorGoneErrLost
+		return ErrPredecessorGoneLost
 	}
 
 	// Check while we wait, too. Our server can list an outdated queue, so
 	// being first in it does not prove that our session is alive.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	go l.watchdog(held, conn, node, began, func() { stop(PredecessorGoneErrLost) })
+	go l.watchdog(held, conn, node, began, func() { stop(ErrPredecessorGoneLost) })
 
 	err = l.awaitTurn(held, conn, node)
 	if err == nil {
@@ -85,8 +85,8 @@ func (l PredecessorGoneLock) Do(ctx context.Context, work PredecessorGoneWork) (
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func predecessorGoneLoss(held context.Context) error {
-	if context.Cause(held) == PredecessorGoneErrLost {
-		return PredecessorGoneErrLost
+	if context.Cause(held) == ErrPredecessorGoneLost {
+		return ErrPredecessorGoneLost
 	}
 	return nil
 }
@@ -119,7 +119,7 @@ func (l PredecessorGoneLock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		case ahead == "":
 			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
-			return PredecessorGoneErrHeld
+			return ErrPredecessorGoneHeld
 		}
 		_, _, changed, err := conn.GetW(ahead) // sets a watch
 		if err == zk.ErrNoNode {
@@ -131,7 +131,7 @@ func (l PredecessorGoneLock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		case <-changed:
 			return nil // that node has gone, so it is our turn
 		case <-giveUp:
-			return PredecessorGoneErrHeld
+			return ErrPredecessorGoneHeld
 		case <-ctx.Done():
 		}
 	}
@@ -148,7 +148,7 @@ func (l PredecessorGoneLock) predecessor(conn *zk.Conn, node string) (string, er
 	place := slices.Index(queue, path.Base(node))
 	switch place {
 	case -1:
-		return "", PredecessorGoneErrLost // our node is gone
+		return "", ErrPredecessorGoneLost // our node is gone
 	case 0:
 		return "", nil
 	}
@@ -176,7 +176,7 @@ func (l PredecessorGoneLock) watchdog(ctx context.Context, conn *zk.Conn, node s
 		err := predecessorGoneCheck(conn, node) // expiry fires even if this hangs
 		if err == nil {
 			expiry.Reset(time.Until(sent.Add(l.TTL / 2)))
-		} else if err == PredecessorGoneErrLost {
+		} else if err == ErrPredecessorGoneLost {
 			lost()
 			return
 		}
@@ -194,7 +194,7 @@ func predecessorGoneCheck(conn *zk.Conn, node string) error {
 	// our name can then belong to another session.
 	_, stat, err := conn.Get(node)
 	if err == nil && stat.EphemeralOwner != conn.SessionID() {
-		return PredecessorGoneErrLost
+		return ErrPredecessorGoneLost
 	}
 	return predecessorGoneLostIfGone(err)
 }
@@ -208,7 +208,7 @@ func predecessorGoneRelease(conn *zk.Conn, node string) error {
 // lostIfGone returns ErrLost if err means that our node no longer exists.
 func predecessorGoneLostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
-		return PredecessorGoneErrLost
+		return ErrPredecessorGoneLost
 	}
 	return err
 }
@@ -224,7 +224,7 @@ func predecessorGoneSleep(ctx context.Context, d time.Duration) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func predecessorGoneCombine(err, next error) error {
-	if errors.Is(err, PredecessorGoneErrLost) && errors.Is(next, PredecessorGoneErrLost) {
+	if errors.Is(err, ErrPredecessorGoneLost) && errors.Is(next, ErrPredecessorGoneLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	RedisFixedErrHeld = errors.New("the lock is held")
+	ErrRedisFixedHeld = errors.New("the lock is held")
 	// ErrLost means that the lock ended before we released it.
-	RedisFixedErrLost = errors.New("the lock was lost")
+	ErrRedisFixedLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -63,7 +63,7 @@ func (l RedisFixedLock) Do(ctx context.Context, work RedisFixedWork) (err error)
 	defer func() { err = redisFixedCombine(err, l.release(ctx, ours)) }()
 
 	expiry := ours.sent.Add(l.TTL) // counted from before the request
-	held, stop := context.WithDeadlineCause(ctx, expiry, RedisFixedErrLost)
+	held, stop := context.WithDeadlineCause(ctx, expiry, ErrRedisFixedLost)
 	defer stop()
 	err = work(held, ours.token)
 	return redisFixedCombine(err, redisFixedLoss(held))
@@ -71,8 +71,8 @@ func (l RedisFixedLock) Do(ctx context.Context, work RedisFixedWork) (err error)
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func redisFixedLoss(held context.Context) error {
-	if context.Cause(held) == RedisFixedErrLost {
-		return RedisFixedErrLost
+	if context.Cause(held) == ErrRedisFixedLost {
+		return ErrRedisFixedLost
 	}
 	return nil
 }
@@ -82,13 +82,13 @@ func (l RedisFixedLock) acquire(ctx context.Context) (redisFixedLease, error) {
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != RedisFixedErrHeld {
+		if err != ErrRedisFixedHeld {
 			return ours, err
 		}
 		select {
 		case <-time.After(l.Poll):
 		case <-giveUp:
-			return redisFixedLease{}, RedisFixedErrHeld
+			return redisFixedLease{}, ErrRedisFixedHeld
 		case <-ctx.Done():
 		}
 	}
@@ -113,7 +113,7 @@ func (l RedisFixedLock) try(ctx context.Context) (redisFixedLease, error) {
 	token, err := l.Redis.Eval(ctx, redisFixedAcquireScript, keys,
 		owner, l.TTL.Milliseconds()).Int64()
 	if err == nil && token == 0 {
-		return redisFixedLease{}, RedisFixedErrHeld
+		return redisFixedLease{}, ErrRedisFixedHeld
 	}
 	return redisFixedLease{owner, sent, token}, err
 }
@@ -131,14 +131,14 @@ func (l RedisFixedLock) release(ctx context.Context, ours redisFixedLease) error
 	deleted, err := l.Redis.Eval(ctx, redisFixedReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return RedisFixedErrLost
+		return ErrRedisFixedLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func redisFixedCombine(err, next error) error {
-	if errors.Is(err, RedisFixedErrLost) && errors.Is(next, RedisFixedErrLost) {
+	if errors.Is(err, ErrRedisFixedLost) && errors.Is(next, ErrRedisFixedLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	RenewWithoutOwnerErrHeld = errors.New("the lock is held")
+	ErrRenewWithoutOwnerHeld = errors.New("the lock is held")
 	// ErrLost means that the lock ended before we released it.
-	RenewWithoutOwnerErrLost = errors.New("the lock was lost")
+	ErrRenewWithoutOwnerLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -60,15 +60,15 @@ func (l RenewWithoutOwnerLock) Do(ctx context.Context, work RenewWithoutOwnerWor
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	go l.watchdog(held, ours, func() { stop(RenewWithoutOwnerErrLost) })
+	go l.watchdog(held, ours, func() { stop(ErrRenewWithoutOwnerLost) })
 	err = work(held)
 	return renewWithoutOwnerCombine(err, renewWithoutOwnerLoss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func renewWithoutOwnerLoss(held context.Context) error {
-	if context.Cause(held) == RenewWithoutOwnerErrLost {
-		return RenewWithoutOwnerErrLost
+	if context.Cause(held) == ErrRenewWithoutOwnerLost {
+		return ErrRenewWithoutOwnerLost
 	}
 	return nil
 }
@@ -78,13 +78,13 @@ func (l RenewWithoutOwnerLock) acquire(ctx context.Context) (renewWithoutOwnerLe
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != RenewWithoutOwnerErrHeld {
+		if err != ErrRenewWithoutOwnerHeld {
 			return ours, err
 		}
 		select {
 		case <-time.After(l.Poll):
 		case <-giveUp:
-			return renewWithoutOwnerLease{}, RenewWithoutOwnerErrHeld
+			return renewWithoutOwnerLease{}, ErrRenewWithoutOwnerHeld
 		case <-ctx.Done():
 		}
 	}
@@ -100,7 +100,7 @@ func (l RenewWithoutOwnerLock) try(ctx context.Context) (renewWithoutOwnerLease,
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return renewWithoutOwnerLease{}, RenewWithoutOwnerErrHeld
+		return renewWithoutOwnerLease{}, ErrRenewWithoutOwnerHeld
 	}
 	return renewWithoutOwnerLease{owner, sent}, err
 }
@@ -117,7 +117,7 @@ func (l RenewWithoutOwnerLock) watchdog(ctx context.Context, ours renewWithoutOw
 		err := l.renew(ctx, ours)
 		if err == nil {
 			expiry.Reset(time.Until(ours.sent.Add(l.TTL)))
-		} else if err == RenewWithoutOwnerErrLost {
+		} else if err == ErrRenewWithoutOwnerLost {
 			lost()
 			return
 		}
@@ -133,7 +133,7 @@ func (l RenewWithoutOwnerLock) renew(ctx context.Context, ours renewWithoutOwner
 	renewed, err := l.Redis.Eval(ctx, renewWithoutOwnerRenewScript, []string{l.Key},
 		ours.owner, l.TTL.Milliseconds()).Bool()
 	if err == nil && !renewed {
-		return RenewWithoutOwnerErrLost
+		return ErrRenewWithoutOwnerLost
 	}
 	return err
 }
@@ -151,7 +151,7 @@ func (l RenewWithoutOwnerLock) release(ctx context.Context, ours renewWithoutOwn
 	deleted, err := l.Redis.Eval(ctx, renewWithoutOwnerReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return RenewWithoutOwnerErrLost
+		return ErrRenewWithoutOwnerLost
 	}
 	return err
 }
@@ -167,7 +167,7 @@ func renewWithoutOwnerSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func renewWithoutOwnerCombine(err, next error) error {
-	if errors.Is(err, RenewWithoutOwnerErrLost) && errors.Is(next, RenewWithoutOwnerErrLost) {
+	if errors.Is(err, ErrRenewWithoutOwnerLost) && errors.Is(next, ErrRenewWithoutOwnerLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -18,7 +18,7 @@ import (
 )
 
 // ErrRefused means that a write has changed nothing.
-var RowCheckLockErrRefused = errors.New("the write was refused")
+var ErrRowCheckLockRefused = errors.New("the write was refused")
 
 // Row names a row of the table.
 type RowCheckLockRow struct {
@@ -32,14 +32,14 @@ WHERE name = $3`
 // Write stores a value with the token of its writer.
 func (r RowCheckLockRow) Write(ctx context.Context, value, token int64) error {
 	if ctx.Err() != nil { // the watchdog has found the lock lost
-		return RowCheckLockErrRefused
+		return ErrRowCheckLockRefused
 	}
 	result, err := r.DB.ExecContext(ctx, rowCheckLockUpdateSQL, value, token, r.Name)
 	if err != nil {
 		return err
 	}
 	if changed, err := result.RowsAffected(); changed == 0 {
-		return cmp.Or(err, RowCheckLockErrRefused)
+		return cmp.Or(err, ErrRowCheckLockRefused)
 	}
 	return nil
 }

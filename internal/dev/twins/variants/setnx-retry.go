@@ -19,9 +19,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	SetnxRetryErrHeld = errors.New("the lock is held")
+	ErrSetnxRetryHeld = errors.New("the lock is held")
 	// ErrLost means that the lock ended before we released it.
-	SetnxRetryErrLost = errors.New("the lock was lost")
+	ErrSetnxRetryLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -61,7 +61,7 @@ func (l SetnxRetryLock) Do(ctx context.Context, work SetnxRetryWork) (err error)
 	defer func() { err = setnxRetryCombine(err, l.release(ctx, ours)) }()
 
 	expiry := ours.sent.Add(l.TTL) // counted from before the request
-	held, stop := context.WithDeadlineCause(ctx, expiry, SetnxRetryErrLost)
+	held, stop := context.WithDeadlineCause(ctx, expiry, ErrSetnxRetryLost)
 	defer stop()
 	err = work(held)
 	return setnxRetryCombine(err, setnxRetryLoss(held))
@@ -69,8 +69,8 @@ func (l SetnxRetryLock) Do(ctx context.Context, work SetnxRetryWork) (err error)
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func setnxRetryLoss(held context.Context) error {
-	if context.Cause(held) == SetnxRetryErrLost {
-		return SetnxRetryErrLost
+	if context.Cause(held) == ErrSetnxRetryLost {
+		return ErrSetnxRetryLost
 	}
 	return nil
 }
@@ -80,13 +80,13 @@ func (l SetnxRetryLock) acquire(ctx context.Context) (setnxRetryLease, error) {
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != SetnxRetryErrHeld {
+		if err != ErrSetnxRetryHeld {
 			return ours, err
 		}
 		select {
 		case <-time.After(l.Poll):
 		case <-giveUp:
-			return setnxRetryLease{}, SetnxRetryErrHeld
+			return setnxRetryLease{}, ErrSetnxRetryHeld
 		case <-ctx.Done():
 		}
 	}
@@ -101,7 +101,7 @@ func (l SetnxRetryLock) try(ctx context.Context) (setnxRetryLease, error) {
 	owner, sent := rand.Text(), time.Now() // a new random id
 	created, err := l.Redis.Do(ctx, "SETNX", l.Key, owner).Bool()
 	if !created {
-		return setnxRetryLease{}, cmp.Or(err, SetnxRetryErrHeld)
+		return setnxRetryLease{}, cmp.Or(err, ErrSetnxRetryHeld)
 	}
 	seconds := math.Ceil(l.TTL.Seconds())
 	for attempt := 1; attempt <= 3; attempt++ {
@@ -119,14 +119,14 @@ func (l SetnxRetryLock) release(ctx context.Context, ours setnxRetryLease) error
 	defer cancel()
 	deleted, err := l.Redis.Do(ctx, "DEL", l.Key).Bool()
 	if err == nil && !deleted {
-		return SetnxRetryErrLost
+		return ErrSetnxRetryLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func setnxRetryCombine(err, next error) error {
-	if errors.Is(err, SetnxRetryErrLost) && errors.Is(next, SetnxRetryErrLost) {
+	if errors.Is(err, ErrSetnxRetryLost) && errors.Is(next, ErrSetnxRetryLost) {
 		return err
 	}
 	return errors.Join(err, next)

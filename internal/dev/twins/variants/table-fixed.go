@@ -16,9 +16,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	TableFixedErrHeld = errors.New("the lock is held")
+	ErrTableFixedHeld = errors.New("the lock is held")
 	// ErrLost means that the lock ended before we released it.
-	TableFixedErrLost = errors.New("the lock was lost")
+	ErrTableFixedLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -58,7 +58,7 @@ func (l TableFixedLock) Do(ctx context.Context, work TableFixedWork) (err error)
 	defer func() { err = tableFixedCombine(err, l.release(ctx, ours)) }()
 
 	expiry := ours.sent.Add(l.TTL) // counted from before the request
-	held, stop := context.WithDeadlineCause(ctx, expiry, TableFixedErrLost)
+	held, stop := context.WithDeadlineCause(ctx, expiry, ErrTableFixedLost)
 	defer stop()
 	err = work(held, ours.token)
 	return tableFixedCombine(err, tableFixedLoss(held))
@@ -66,8 +66,8 @@ func (l TableFixedLock) Do(ctx context.Context, work TableFixedWork) (err error)
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func tableFixedLoss(held context.Context) error {
-	if context.Cause(held) == TableFixedErrLost {
-		return TableFixedErrLost
+	if context.Cause(held) == ErrTableFixedLost {
+		return ErrTableFixedLost
 	}
 	return nil
 }
@@ -77,13 +77,13 @@ func (l TableFixedLock) acquire(ctx context.Context) (tableFixedLease, error) {
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != TableFixedErrHeld {
+		if err != ErrTableFixedHeld {
 			return ours, err
 		}
 		select {
 		case <-time.After(l.Poll):
 		case <-giveUp:
-			return tableFixedLease{}, TableFixedErrHeld
+			return tableFixedLease{}, ErrTableFixedHeld
 		case <-ctx.Done():
 		}
 	}
@@ -106,7 +106,7 @@ func (l TableFixedLock) try(ctx context.Context) (tableFixedLease, error) {
 	err := l.DB.QueryRowContext(ctx, tableFixedAcquireSQL,
 		l.Key, ours.owner, l.TTL.Milliseconds()).Scan(&ours.token)
 	if err == sql.ErrNoRows { // neither inserted nor updated
-		return tableFixedLease{}, TableFixedErrHeld
+		return tableFixedLease{}, ErrTableFixedHeld
 	}
 	return ours, err
 }
@@ -130,14 +130,14 @@ func (l TableFixedLock) release(ctx context.Context, ours tableFixedLease) error
 func tableFixedCheckOurs(result sql.Result) error {
 	rows, err := result.RowsAffected()
 	if err == nil && rows == 0 {
-		return TableFixedErrLost
+		return ErrTableFixedLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func tableFixedCombine(err, next error) error {
-	if errors.Is(err, TableFixedErrLost) && errors.Is(next, TableFixedErrLost) {
+	if errors.Is(err, ErrTableFixedLost) && errors.Is(next, ErrTableFixedLost) {
 		return err
 	}
 	return errors.Join(err, next)

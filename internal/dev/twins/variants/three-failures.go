@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	ThreeFailuresErrHeld = errors.New("the lock is held")
+	ErrThreeFailuresHeld = errors.New("the lock is held")
 	// ErrLost means that the lock ended before we released it.
-	ThreeFailuresErrLost = errors.New("the lock was lost")
+	ErrThreeFailuresLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -60,15 +60,15 @@ func (l ThreeFailuresLock) Do(ctx context.Context, work ThreeFailuresWork) (err 
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	go l.watchdog(held, ours, func() { stop(ThreeFailuresErrLost) })
+	go l.watchdog(held, ours, func() { stop(ErrThreeFailuresLost) })
 	err = work(held)
 	return threeFailuresCombine(err, threeFailuresLoss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func threeFailuresLoss(held context.Context) error {
-	if context.Cause(held) == ThreeFailuresErrLost {
-		return ThreeFailuresErrLost
+	if context.Cause(held) == ErrThreeFailuresLost {
+		return ErrThreeFailuresLost
 	}
 	return nil
 }
@@ -78,13 +78,13 @@ func (l ThreeFailuresLock) acquire(ctx context.Context) (threeFailuresLease, err
 	giveUp := time.After(l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != ThreeFailuresErrHeld {
+		if err != ErrThreeFailuresHeld {
 			return ours, err
 		}
 		select {
 		case <-time.After(l.Poll):
 		case <-giveUp:
-			return threeFailuresLease{}, ThreeFailuresErrHeld
+			return threeFailuresLease{}, ErrThreeFailuresHeld
 		case <-ctx.Done():
 		}
 	}
@@ -100,7 +100,7 @@ func (l ThreeFailuresLock) try(ctx context.Context) (threeFailuresLease, error) 
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return threeFailuresLease{}, ThreeFailuresErrHeld
+		return threeFailuresLease{}, ErrThreeFailuresHeld
 	}
 	return threeFailuresLease{owner, sent}, err
 }
@@ -116,7 +116,7 @@ func (l ThreeFailuresLock) watchdog(ctx context.Context, ours threeFailuresLease
 		failures++
 		if err == nil {
 			failures = 0
-		} else if err == ThreeFailuresErrLost || failures == 3 {
+		} else if err == ErrThreeFailuresLost || failures == 3 {
 			lost()
 			return
 		}
@@ -135,7 +135,7 @@ func (l ThreeFailuresLock) renew(ctx context.Context, ours threeFailuresLease) e
 	renewed, err := l.Redis.Eval(ctx, threeFailuresRenewScript, []string{l.Key},
 		ours.owner, l.TTL.Milliseconds()).Bool()
 	if err == nil && !renewed {
-		return ThreeFailuresErrLost
+		return ErrThreeFailuresLost
 	}
 	return err
 }
@@ -153,7 +153,7 @@ func (l ThreeFailuresLock) release(ctx context.Context, ours threeFailuresLease)
 	deleted, err := l.Redis.Eval(ctx, threeFailuresReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return ThreeFailuresErrLost
+		return ErrThreeFailuresLost
 	}
 	return err
 }
@@ -169,7 +169,7 @@ func threeFailuresSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func threeFailuresCombine(err, next error) error {
-	if errors.Is(err, ThreeFailuresErrLost) && errors.Is(next, ThreeFailuresErrLost) {
+	if errors.Is(err, ErrThreeFailuresLost) && errors.Is(next, ErrThreeFailuresLost) {
 		return err
 	}
 	return errors.Join(err, next)

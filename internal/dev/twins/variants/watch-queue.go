@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	WatchQueueErrHeld = errors.New("the lock is held")
+	ErrWatchQueueHeld = errors.New("the lock is held")
 	// ErrLost means that the lock, or our wait for it, ended early.
-	WatchQueueErrLost = errors.New("the lock was lost")
+	ErrWatchQueueLost = errors.New("the lock was lost")
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -67,14 +67,14 @@ func (l WatchQueueLock) Do(ctx context.Context, work WatchQueueWork) (err error)
 		return err
 	}
 	if !exists {
-		return WatchQueueErrLost
+		return ErrWatchQueueLost
 	}
 
 	// Check while we wait, too. Our server can list an outdated queue, so
 	// being first in it does not prove that our session is alive.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	go l.watchdog(held, conn, node, began, func() { stop(WatchQueueErrLost) })
+	go l.watchdog(held, conn, node, began, func() { stop(ErrWatchQueueLost) })
 
 	err = l.awaitTurn(held, conn, node)
 	if err == nil {
@@ -85,8 +85,8 @@ func (l WatchQueueLock) Do(ctx context.Context, work WatchQueueWork) (err error)
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func watchQueueLoss(held context.Context) error {
-	if context.Cause(held) == WatchQueueErrLost {
-		return WatchQueueErrLost
+	if context.Cause(held) == ErrWatchQueueLost {
+		return ErrWatchQueueLost
 	}
 	return nil
 }
@@ -119,7 +119,7 @@ func (l WatchQueueLock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		case ahead == "":
 			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
-			return WatchQueueErrHeld
+			return ErrWatchQueueHeld
 		}
 		queue, _, changed, err := conn.ChildrenW(l.Key) // sets a watch
 		if err == nil && !slices.Contains(queue, path.Base(ahead)) {
@@ -130,7 +130,7 @@ func (l WatchQueueLock) awaitTurn(ctx context.Context, conn *zk.Conn,
 		select {
 		case <-changed: // list again: it may be a waiter that gave up
 		case <-giveUp:
-			return WatchQueueErrHeld
+			return ErrWatchQueueHeld
 		case <-ctx.Done():
 		}
 	}
@@ -147,7 +147,7 @@ func (l WatchQueueLock) predecessor(conn *zk.Conn, node string) (string, error) 
 	place := slices.Index(queue, path.Base(node))
 	switch place {
 	case -1:
-		return "", WatchQueueErrLost // our node is gone
+		return "", ErrWatchQueueLost // our node is gone
 	case 0:
 		return "", nil
 	}
@@ -175,7 +175,7 @@ func (l WatchQueueLock) watchdog(ctx context.Context, conn *zk.Conn, node string
 		err := watchQueueCheck(conn, node) // expiry fires even if this hangs
 		if err == nil {
 			expiry.Reset(time.Until(sent.Add(l.TTL / 2)))
-		} else if err == WatchQueueErrLost {
+		} else if err == ErrWatchQueueLost {
 			lost()
 			return
 		}
@@ -193,7 +193,7 @@ func watchQueueCheck(conn *zk.Conn, node string) error {
 	// our name can then belong to another session.
 	_, stat, err := conn.Get(node)
 	if err == nil && stat.EphemeralOwner != conn.SessionID() {
-		return WatchQueueErrLost
+		return ErrWatchQueueLost
 	}
 	return watchQueueLostIfGone(err)
 }
@@ -207,7 +207,7 @@ func watchQueueRelease(conn *zk.Conn, node string) error {
 // lostIfGone returns ErrLost if err means that our node no longer exists.
 func watchQueueLostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
-		return WatchQueueErrLost
+		return ErrWatchQueueLost
 	}
 	return err
 }
@@ -223,7 +223,7 @@ func watchQueueSleep(ctx context.Context, d time.Duration) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func watchQueueCombine(err, next error) error {
-	if errors.Is(err, WatchQueueErrLost) && errors.Is(next, WatchQueueErrLost) {
+	if errors.Is(err, ErrWatchQueueLost) && errors.Is(next, ErrWatchQueueLost) {
 		return err
 	}
 	return errors.Join(err, next)

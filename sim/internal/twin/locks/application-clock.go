@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	ApplicationClockErrHeld = twin.ErrHeld
+	ErrApplicationClockHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	ApplicationClockErrLost = twin.ErrLost
+	ErrApplicationClockLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -60,15 +60,15 @@ func (l ApplicationClockLock) Do(ctx context.Context, work ApplicationClockWork)
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ApplicationClockErrLost) })
+	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrApplicationClockLost) })
 	err = work(held, ours.token)
 	return applicationClockCombine(err, applicationClockLoss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func applicationClockLoss(held context.Context) error {
-	if context.Cause(held) == ApplicationClockErrLost {
-		return ApplicationClockErrLost
+	if context.Cause(held) == ErrApplicationClockLost {
+		return ErrApplicationClockLost
 	}
 	return nil
 }
@@ -78,13 +78,13 @@ func (l ApplicationClockLock) acquire(ctx context.Context) (applicationClockLeas
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != ApplicationClockErrHeld {
+		if err != ErrApplicationClockHeld {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return applicationClockLease{}, ApplicationClockErrHeld
+			return applicationClockLease{}, ErrApplicationClockHeld
 		case 2:
 		}
 	}
@@ -107,7 +107,7 @@ func (l ApplicationClockLock) try(ctx context.Context) (applicationClockLease, e
 	err := l.DB.QueryRowContext(ctx, applicationClockAcquireSQL, l.Key, ours.owner,
 		twin.UnixMilli(ctx), l.TTL.Milliseconds()).Scan(&ours.token)
 	if err == sql.ErrNoRows { // neither inserted nor updated
-		return applicationClockLease{}, ApplicationClockErrHeld
+		return applicationClockLease{}, ErrApplicationClockHeld
 	}
 	return ours, err
 }
@@ -124,7 +124,7 @@ func (l ApplicationClockLock) watchdog(ctx context.Context, ours applicationCloc
 		err := l.renew(ctx, ours)
 		if err == nil {
 			expiry.Reset(twin.Until(ctx, ours.sent.Add(l.TTL)))
-		} else if err == ApplicationClockErrLost {
+		} else if err == ErrApplicationClockLost {
 			lost()
 			return
 		}
@@ -165,7 +165,7 @@ func (l ApplicationClockLock) release(ctx context.Context, ours applicationClock
 func applicationClockCheckOurs(result sql.Result) error {
 	rows, err := result.RowsAffected()
 	if err == nil && rows == 0 {
-		return ApplicationClockErrLost
+		return ErrApplicationClockLost
 	}
 	return err
 }
@@ -181,7 +181,7 @@ func applicationClockSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func applicationClockCombine(err, next error) error {
-	if errors.Is(err, ApplicationClockErrLost) && errors.Is(next, ApplicationClockErrLost) {
+	if errors.Is(err, ErrApplicationClockLost) && errors.Is(next, ErrApplicationClockLost) {
 		return err
 	}
 	return errors.Join(err, next)

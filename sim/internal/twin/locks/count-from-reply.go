@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	CountFromReplyErrHeld = twin.ErrHeld
+	ErrCountFromReplyHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	CountFromReplyErrLost = twin.ErrLost
+	ErrCountFromReplyLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -60,7 +60,7 @@ func (l CountFromReplyLock) Do(ctx context.Context, work CountFromReplyWork) (er
 	defer func() { err = countFromReplyCombine(err, l.release(ctx, ours)) }()
 
 	expiry := twin.Now(ctx).Add(l.TTL) // counted from the reply
-	held, stop := twin.WithDeadlineCause(ctx, expiry, CountFromReplyErrLost)
+	held, stop := twin.WithDeadlineCause(ctx, expiry, ErrCountFromReplyLost)
 	defer stop()
 	err = work(held)
 	return countFromReplyCombine(err, countFromReplyLoss(held))
@@ -68,8 +68,8 @@ func (l CountFromReplyLock) Do(ctx context.Context, work CountFromReplyWork) (er
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func countFromReplyLoss(held context.Context) error {
-	if context.Cause(held) == CountFromReplyErrLost {
-		return CountFromReplyErrLost
+	if context.Cause(held) == ErrCountFromReplyLost {
+		return ErrCountFromReplyLost
 	}
 	return nil
 }
@@ -79,13 +79,13 @@ func (l CountFromReplyLock) acquire(ctx context.Context) (countFromReplyLease, e
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != CountFromReplyErrHeld {
+		if err != ErrCountFromReplyHeld {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return countFromReplyLease{}, CountFromReplyErrHeld
+			return countFromReplyLease{}, ErrCountFromReplyHeld
 		case 2:
 		}
 	}
@@ -101,7 +101,7 @@ func (l CountFromReplyLock) try(ctx context.Context) (countFromReplyLease, error
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return countFromReplyLease{}, CountFromReplyErrHeld
+		return countFromReplyLease{}, ErrCountFromReplyHeld
 	}
 	return countFromReplyLease{owner, sent}, err
 }
@@ -120,14 +120,14 @@ func (l CountFromReplyLock) release(ctx context.Context, ours countFromReplyLeas
 	deleted, err := l.Redis.Eval(ctx, countFromReplyReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return CountFromReplyErrLost
+		return ErrCountFromReplyLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func countFromReplyCombine(err, next error) error {
-	if errors.Is(err, CountFromReplyErrLost) && errors.Is(next, CountFromReplyErrLost) {
+	if errors.Is(err, ErrCountFromReplyLost) && errors.Is(next, ErrCountFromReplyLost) {
 		return err
 	}
 	return errors.Join(err, next)

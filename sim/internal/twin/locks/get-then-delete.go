@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	GetThenDeleteErrHeld = twin.ErrHeld
+	ErrGetThenDeleteHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	GetThenDeleteErrLost = twin.ErrLost
+	ErrGetThenDeleteLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -60,7 +60,7 @@ func (l GetThenDeleteLock) Do(ctx context.Context, work GetThenDeleteWork) (err 
 	defer func() { err = getThenDeleteCombine(err, l.release(ctx, ours)) }()
 
 	expiry := ours.sent.Add(l.TTL) // counted from before the request
-	held, stop := twin.WithDeadlineCause(ctx, expiry, GetThenDeleteErrLost)
+	held, stop := twin.WithDeadlineCause(ctx, expiry, ErrGetThenDeleteLost)
 	defer stop()
 	err = work(held)
 	return getThenDeleteCombine(err, getThenDeleteLoss(held))
@@ -68,8 +68,8 @@ func (l GetThenDeleteLock) Do(ctx context.Context, work GetThenDeleteWork) (err 
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func getThenDeleteLoss(held context.Context) error {
-	if context.Cause(held) == GetThenDeleteErrLost {
-		return GetThenDeleteErrLost
+	if context.Cause(held) == ErrGetThenDeleteLost {
+		return ErrGetThenDeleteLost
 	}
 	return nil
 }
@@ -79,13 +79,13 @@ func (l GetThenDeleteLock) acquire(ctx context.Context) (getThenDeleteLease, err
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != GetThenDeleteErrHeld {
+		if err != ErrGetThenDeleteHeld {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return getThenDeleteLease{}, GetThenDeleteErrHeld
+			return getThenDeleteLease{}, ErrGetThenDeleteHeld
 		case 2:
 		}
 	}
@@ -101,7 +101,7 @@ func (l GetThenDeleteLock) try(ctx context.Context) (getThenDeleteLease, error) 
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return getThenDeleteLease{}, GetThenDeleteErrHeld
+		return getThenDeleteLease{}, ErrGetThenDeleteHeld
 	}
 	return getThenDeleteLease{owner, sent}, err
 }
@@ -110,18 +110,18 @@ func (l GetThenDeleteLock) try(ctx context.Context) (getThenDeleteLease, error) 
 func (l GetThenDeleteLock) release(ctx context.Context, ours getThenDeleteLease) error {
 	ctx = context.WithoutCancel(ctx) // ReadTimeout limits each request
 	if l.Redis.Get(ctx, l.Key).Val() != ours.owner {
-		return GetThenDeleteErrLost
+		return ErrGetThenDeleteLost
 	}
 	deleted, err := l.Redis.Do(ctx, "DEL", l.Key).Bool()
 	if err == nil && !deleted {
-		return GetThenDeleteErrLost
+		return ErrGetThenDeleteLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func getThenDeleteCombine(err, next error) error {
-	if errors.Is(err, GetThenDeleteErrLost) && errors.Is(next, GetThenDeleteErrLost) {
+	if errors.Is(err, ErrGetThenDeleteLost) && errors.Is(next, ErrGetThenDeleteLost) {
 		return err
 	}
 	return errors.Join(err, next)

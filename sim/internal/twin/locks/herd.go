@@ -19,9 +19,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	HerdErrHeld = twin.ErrHeld
+	ErrHerdHeld = twin.ErrHeld
 	// ErrLost means that the lock, or our wait for it, ended early.
-	HerdErrLost = twin.ErrLost
+	ErrHerdLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -68,14 +68,14 @@ func (l HerdLock) Do(ctx context.Context, work HerdWork) (err error) {
 		return err
 	}
 	if !exists {
-		return HerdErrLost
+		return ErrHerdLost
 	}
 
 	// Check while we wait, too. Our server can list an outdated queue, so
 	// being first in it does not prove that our session is alive.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, conn, node, began, func() { stop(HerdErrLost) })
+	twin.Go(ctx, l.watchdog, held, conn, node, began, func() { stop(ErrHerdLost) })
 
 	err = l.awaitTurn(held, conn, node)
 	if err == nil {
@@ -86,8 +86,8 @@ func (l HerdLock) Do(ctx context.Context, work HerdWork) (err error) {
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func herdLoss(held context.Context) error {
-	if context.Cause(held) == HerdErrLost {
-		return HerdErrLost
+	if context.Cause(held) == ErrHerdLost {
+		return ErrHerdLost
 	}
 	return nil
 }
@@ -120,7 +120,7 @@ func (l HerdLock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper,
 		case ahead == "":
 			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
-			return HerdErrHeld
+			return ErrHerdHeld
 		}
 		_, _, changed, err := conn.GetW(ahead) // sets a watch
 		if err == zk.ErrNoNode {
@@ -131,7 +131,7 @@ func (l HerdLock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper,
 		switch twin.Select(ctx, changed, giveUp, ctx.Done()) {
 		case 0: // list again: it may be a waiter that gave up
 		case 1:
-			return HerdErrHeld
+			return ErrHerdHeld
 		case 2:
 		}
 	}
@@ -148,7 +148,7 @@ func (l HerdLock) predecessor(conn *twin.ZooKeeper, node string) (string, error)
 	place := slices.Index(queue, path.Base(node))
 	switch place {
 	case -1:
-		return "", HerdErrLost // our node is gone
+		return "", ErrHerdLost // our node is gone
 	case 0:
 		return "", nil
 	}
@@ -176,7 +176,7 @@ func (l HerdLock) watchdog(ctx context.Context, conn *twin.ZooKeeper, node strin
 		err := herdCheck(conn, node) // expiry fires even if this hangs
 		if err == nil {
 			expiry.Reset(twin.Until(ctx, sent.Add(l.TTL/2)))
-		} else if err == HerdErrLost {
+		} else if err == ErrHerdLost {
 			lost()
 			return
 		}
@@ -194,7 +194,7 @@ func herdCheck(conn *twin.ZooKeeper, node string) error {
 	// our name can then belong to another session.
 	_, stat, err := conn.Get(node)
 	if err == nil && stat.EphemeralOwner != conn.SessionID() {
-		return HerdErrLost
+		return ErrHerdLost
 	}
 	return herdLostIfGone(err)
 }
@@ -208,7 +208,7 @@ func herdRelease(conn *twin.ZooKeeper, node string) error {
 // lostIfGone returns ErrLost if err means that our node no longer exists.
 func herdLostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
-		return HerdErrLost
+		return ErrHerdLost
 	}
 	return err
 }
@@ -224,7 +224,7 @@ func herdSleep(ctx context.Context, d time.Duration) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func herdCombine(err, next error) error {
-	if errors.Is(err, HerdErrLost) && errors.Is(next, HerdErrLost) {
+	if errors.Is(err, ErrHerdLost) && errors.Is(next, ErrHerdLost) {
 		return err
 	}
 	return errors.Join(err, next)

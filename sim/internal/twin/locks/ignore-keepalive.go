@@ -20,9 +20,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	IgnoreKeepaliveErrHeld = twin.ErrHeld
+	ErrIgnoreKeepaliveHeld = twin.ErrHeld
 	// ErrLost means that the lock, or our wait for it, ended early.
-	IgnoreKeepaliveErrLost = twin.ErrLost
+	ErrIgnoreKeepaliveLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -62,7 +62,7 @@ func (l IgnoreKeepaliveLock) Do(ctx context.Context, work IgnoreKeepaliveWork) (
 	// Renew from now on: a waiter's key needs the lease too.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, ours, func() { stop(IgnoreKeepaliveErrLost) })
+	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrIgnoreKeepaliveLost) })
 
 	revision, err := l.join(held, ours)
 	if err == nil {
@@ -76,8 +76,8 @@ func (l IgnoreKeepaliveLock) Do(ctx context.Context, work IgnoreKeepaliveWork) (
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func ignoreKeepaliveLoss(held context.Context) error {
-	if context.Cause(held) == IgnoreKeepaliveErrLost {
-		return IgnoreKeepaliveErrLost
+	if context.Cause(held) == ErrIgnoreKeepaliveLost {
+		return ErrIgnoreKeepaliveLost
 	}
 	return nil
 }
@@ -120,11 +120,11 @@ func (l IgnoreKeepaliveLock) awaitTurn(ctx context.Context, revision int64) erro
 		case err != nil:
 			return err
 		case len(got.Kvs) == 0 || got.Kvs[0].CreateRevision != revision:
-			return IgnoreKeepaliveErrLost // our key is gone: its lease may have ended
+			return ErrIgnoreKeepaliveLost // our key is gone: its lease may have ended
 		case len(got.Kvs) == 1:
 			return nil // nobody is ahead of us, so we have the lock
 		case l.Wait == 0:
-			return IgnoreKeepaliveErrHeld
+			return ErrIgnoreKeepaliveHeld
 		}
 		// Watch from just after our read, so that we miss no change. The
 		// channel is also closed when ctx ends.
@@ -136,7 +136,7 @@ func (l IgnoreKeepaliveLock) awaitTurn(ctx context.Context, revision int64) erro
 				ignoreKeepaliveSleepUntil(ctx, twin.Now(ctx).Add(time.Second))
 			}
 		case 1:
-			return IgnoreKeepaliveErrHeld
+			return ErrIgnoreKeepaliveHeld
 		}
 	}
 }
@@ -174,7 +174,7 @@ func (l IgnoreKeepaliveLock) release(ctx context.Context, ours ignoreKeepaliveLe
 	defer cancel()
 	_, err := l.Etcd.Revoke(ctx, ours.id)
 	if err == rpctypes.ErrLeaseNotFound {
-		return IgnoreKeepaliveErrLost
+		return ErrIgnoreKeepaliveLost
 	}
 	return err
 }
@@ -190,7 +190,7 @@ func ignoreKeepaliveSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func ignoreKeepaliveCombine(err, next error) error {
-	if errors.Is(err, IgnoreKeepaliveErrLost) && errors.Is(next, IgnoreKeepaliveErrLost) {
+	if errors.Is(err, ErrIgnoreKeepaliveLost) && errors.Is(next, ErrIgnoreKeepaliveLost) {
 		return err
 	}
 	return errors.Join(err, next)

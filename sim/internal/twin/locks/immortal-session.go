@@ -19,9 +19,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	ImmortalSessionErrHeld = twin.ErrHeld
+	ErrImmortalSessionHeld = twin.ErrHeld
 	// ErrLost means that the lock, or our wait for it, ended early.
-	ImmortalSessionErrLost = twin.ErrLost
+	ErrImmortalSessionLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -67,7 +67,7 @@ func (l ImmortalSessionLock) Do(ctx context.Context, work ImmortalSessionWork) (
 		return err
 	}
 	if !exists {
-		return ImmortalSessionErrLost
+		return ErrImmortalSessionLost
 	}
 
 	if err := l.awaitTurn(ctx, conn, node); err != nil {
@@ -104,7 +104,7 @@ func (l ImmortalSessionLock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper
 		case ahead == "":
 			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
-			return ImmortalSessionErrHeld
+			return ErrImmortalSessionHeld
 		}
 		_, _, changed, err := conn.GetW(ahead) // sets a watch
 		if err == zk.ErrNoNode {
@@ -115,7 +115,7 @@ func (l ImmortalSessionLock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper
 		switch twin.Select(ctx, changed, giveUp, ctx.Done()) {
 		case 0: // list again: it may be a waiter that gave up
 		case 1:
-			return ImmortalSessionErrHeld
+			return ErrImmortalSessionHeld
 		case 2:
 		}
 	}
@@ -132,7 +132,7 @@ func (l ImmortalSessionLock) predecessor(conn *twin.ZooKeeper, node string) (str
 	place := slices.Index(queue, path.Base(node))
 	switch place {
 	case -1:
-		return "", ImmortalSessionErrLost // our node is gone
+		return "", ErrImmortalSessionLost // our node is gone
 	case 0:
 		return "", nil
 	}
@@ -148,14 +148,14 @@ func immortalSessionRelease(conn *twin.ZooKeeper, node string) error {
 // lostIfGone returns ErrLost if err means that our node no longer exists.
 func immortalSessionLostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
-		return ImmortalSessionErrLost
+		return ErrImmortalSessionLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func immortalSessionCombine(err, next error) error {
-	if errors.Is(err, ImmortalSessionErrLost) && errors.Is(next, ImmortalSessionErrLost) {
+	if errors.Is(err, ErrImmortalSessionLost) && errors.Is(next, ErrImmortalSessionLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -17,7 +17,7 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	InrowTxErrHeld = twin.ErrHeld
+	ErrInrowTxHeld = twin.ErrHeld
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -87,7 +87,7 @@ func (l InrowTxLock) acquire(ctx context.Context, tx *sql.Tx) error {
 	result, err := tx.ExecContext(ctx, query)
 	var pg inrowTxPostgresError
 	if errors.As(err, &pg) && pg.SQLState() == inrowTxLockNotAvailable {
-		return InrowTxErrHeld
+		return ErrInrowTxHeld
 	}
 	if err != nil {
 		return err

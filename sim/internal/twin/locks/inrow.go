@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	InrowErrHeld = twin.ErrHeld
+	ErrInrowHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	InrowErrLost = twin.ErrLost
+	ErrInrowLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -90,7 +90,7 @@ func (l InrowLock) acquire(ctx context.Context, tx *sql.Tx) error {
 	result, err := tx.ExecContext(ctx, query)
 	var pg inrowPostgresError
 	if errors.As(err, &pg) && pg.SQLState() == inrowLockNotAvailable {
-		return InrowErrHeld
+		return ErrInrowHeld
 	}
 	if err != nil {
 		return err
@@ -108,7 +108,7 @@ func inrowHold(ctx context.Context, tx *sql.Tx, work InrowWork) error {
 	stopped := make(chan struct{})
 	twin.Go(ctx, func() {
 		defer close(stopped)
-		inrowWatchdog(held, tx, func() { stop(InrowErrLost) })
+		inrowWatchdog(held, tx, func() { stop(ErrInrowLost) })
 	})
 	defer func() {
 		stop(nil)
@@ -120,8 +120,8 @@ func inrowHold(ctx context.Context, tx *sql.Tx, work InrowWork) error {
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func inrowLoss(held context.Context) error {
-	if context.Cause(held) == InrowErrLost {
-		return InrowErrLost
+	if context.Cause(held) == ErrInrowLost {
+		return ErrInrowLost
 	}
 	return nil
 }
@@ -151,7 +151,7 @@ func inrowPing(ctx context.Context, tx *sql.Tx) error {
 // the connection is broken, and the row may have been free for a while.
 func inrowRelease(tx *sql.Tx) error {
 	if err := tx.Rollback(); err != nil {
-		return fmt.Errorf("%w: %w", InrowErrLost, err)
+		return fmt.Errorf("%w: %w", ErrInrowLost, err)
 	}
 	return nil
 }
@@ -167,7 +167,7 @@ func inrowSleep(ctx context.Context, d time.Duration) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func inrowCombine(err, next error) error {
-	if errors.Is(err, InrowErrLost) && errors.Is(next, InrowErrLost) {
+	if errors.Is(err, ErrInrowLost) && errors.Is(next, ErrInrowLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	InsertOnlyErrHeld = twin.ErrHeld
+	ErrInsertOnlyHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	InsertOnlyErrLost = twin.ErrLost
+	ErrInsertOnlyLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -65,13 +65,13 @@ func (l InsertOnlyLock) acquire(ctx context.Context) (insertOnlyLease, error) {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != InsertOnlyErrHeld {
+		if err != ErrInsertOnlyHeld {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return insertOnlyLease{}, InsertOnlyErrHeld
+			return insertOnlyLease{}, ErrInsertOnlyHeld
 		case 2:
 		}
 	}
@@ -92,7 +92,7 @@ func (l InsertOnlyLock) try(ctx context.Context) (insertOnlyLease, error) {
 	err := l.DB.QueryRowContext(ctx, insertOnlyAcquireSQL,
 		l.Key, ours.owner).Scan(&ours.token)
 	if err == sql.ErrNoRows { // neither inserted nor updated
-		return insertOnlyLease{}, InsertOnlyErrHeld
+		return insertOnlyLease{}, ErrInsertOnlyHeld
 	}
 	return ours, err
 }
@@ -114,14 +114,14 @@ func (l InsertOnlyLock) release(ctx context.Context, ours insertOnlyLease) error
 func insertOnlyCheckOurs(result sql.Result) error {
 	rows, err := result.RowsAffected()
 	if err == nil && rows == 0 {
-		return InsertOnlyErrLost
+		return ErrInsertOnlyLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func insertOnlyCombine(err, next error) error {
-	if errors.Is(err, InsertOnlyErrLost) && errors.Is(next, InsertOnlyErrLost) {
+	if errors.Is(err, ErrInsertOnlyLost) && errors.Is(next, ErrInsertOnlyLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	IntableErrHeld = twin.ErrHeld
+	ErrIntableHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	IntableErrLost = twin.ErrLost
+	ErrIntableLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -60,15 +60,15 @@ func (l IntableLock) Do(ctx context.Context, work IntableWork) (err error) {
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, ours, func() { stop(IntableErrLost) })
+	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrIntableLost) })
 	err = work(held, ours.token)
 	return intableCombine(err, intableLoss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func intableLoss(held context.Context) error {
-	if context.Cause(held) == IntableErrLost {
-		return IntableErrLost
+	if context.Cause(held) == ErrIntableLost {
+		return ErrIntableLost
 	}
 	return nil
 }
@@ -78,13 +78,13 @@ func (l IntableLock) acquire(ctx context.Context) (intableLease, error) {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != IntableErrHeld {
+		if err != ErrIntableHeld {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return intableLease{}, IntableErrHeld
+			return intableLease{}, ErrIntableHeld
 		case 2:
 		}
 	}
@@ -107,7 +107,7 @@ func (l IntableLock) try(ctx context.Context) (intableLease, error) {
 	err := l.DB.QueryRowContext(ctx, intableAcquireSQL,
 		l.Key, ours.owner, l.TTL.Milliseconds()).Scan(&ours.token)
 	if err == sql.ErrNoRows { // neither inserted nor updated
-		return intableLease{}, IntableErrHeld
+		return intableLease{}, ErrIntableHeld
 	}
 	return ours, err
 }
@@ -124,7 +124,7 @@ func (l IntableLock) watchdog(ctx context.Context, ours intableLease, lost func(
 		err := l.renew(ctx, ours)
 		if err == nil {
 			expiry.Reset(twin.Until(ctx, ours.sent.Add(l.TTL)))
-		} else if err == IntableErrLost {
+		} else if err == ErrIntableLost {
 			lost()
 			return
 		}
@@ -164,7 +164,7 @@ func (l IntableLock) release(ctx context.Context, ours intableLease) error {
 func intableCheckOurs(result sql.Result) error {
 	rows, err := result.RowsAffected()
 	if err == nil && rows == 0 {
-		return IntableErrLost
+		return ErrIntableLost
 	}
 	return err
 }
@@ -180,7 +180,7 @@ func intableSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func intableCombine(err, next error) error {
-	if errors.Is(err, IntableErrLost) && errors.Is(next, IntableErrLost) {
+	if errors.Is(err, ErrIntableLost) && errors.Is(next, ErrIntableLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -14,7 +14,7 @@ import (
 )
 
 // ErrRefused means that a write has changed nothing.
-var KeyCheckLockErrRefused = errors.New("the write was refused")
+var ErrKeyCheckLockRefused = errors.New("the write was refused")
 
 // Key names the data.
 type KeyCheckLockKey struct {
@@ -36,7 +36,7 @@ func (k KeyCheckLockKey) Write(ctx context.Context, value string, h KeyCheckLock
 		return err
 	}
 	if len(ours.Kvs) == 0 { // our lock key is gone
-		return KeyCheckLockErrRefused
+		return ErrKeyCheckLockRefused
 	}
 	_, err = k.Etcd.Put(ctx, k.Name, value)
 	return err

@@ -14,7 +14,7 @@ import (
 )
 
 // ErrRefused means that a write has changed nothing.
-var KeyGuardedErrRefused = errors.New("the write was refused")
+var ErrKeyGuardedRefused = errors.New("the write was refused")
 
 // Key names the data.
 type KeyGuardedKey struct {
@@ -35,7 +35,7 @@ func (k KeyGuardedKey) Write(ctx context.Context, value string, h KeyGuardedHold
 	put := clientv3.OpPut(k.Name, value)
 	txn, err := k.Etcd.Txn(ctx).If(ours).Then(put).Commit()
 	if err == nil && !txn.Succeeded {
-		return KeyGuardedErrRefused // our lock key is gone
+		return ErrKeyGuardedRefused // our lock key is gone
 	}
 	return err
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // ErrRefused means that a write has changed nothing.
-var KeyErrRefused = errors.New("the write was refused")
+var ErrKeyRefused = errors.New("the write was refused")
 
 // Key names the data.
 type KeyKey struct {

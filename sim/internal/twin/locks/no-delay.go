@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	NoDelayErrHeld = twin.ErrHeld
+	ErrNoDelayHeld = twin.ErrHeld
 	// ErrLost means that the lock, or our wait for it, ended early.
-	NoDelayErrLost = twin.ErrLost
+	ErrNoDelayLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -59,7 +59,7 @@ func (l NoDelayLock) Do(ctx context.Context, work NoDelayWork) (err error) {
 	// Renew from now on: a waiter needs its session too.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, ours, func() { stop(NoDelayErrLost) })
+	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrNoDelayLost) })
 
 	token, err := l.acquire(held, ours)
 	if err == nil {
@@ -71,8 +71,8 @@ func (l NoDelayLock) Do(ctx context.Context, work NoDelayWork) (err error) {
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func noDelayLoss(held context.Context) error {
-	if context.Cause(held) == NoDelayErrLost {
-		return NoDelayErrLost
+	if context.Cause(held) == ErrNoDelayLost {
+		return ErrNoDelayLost
 	}
 	return nil
 }
@@ -105,7 +105,7 @@ func (l NoDelayLock) acquire(ctx context.Context, ours noDelaySession) (int64, e
 		case key.Session == ours.id: // we have the lock
 			return int64(key.ModifyIndex), nil
 		case waiting.Err() != nil: // Wait is over
-			return 0, NoDelayErrHeld
+			return 0, ErrNoDelayHeld
 		case key.Session == "":
 			// We were refused, yet nobody holds the key, as happens during
 			// a lock-delay. Consul does not announce its end, so we poll.
@@ -158,7 +158,7 @@ func (l NoDelayLock) watchdog(ctx context.Context, ours noDelaySession, lost fun
 		err := l.renew(ctx, ours)
 		if err == nil {
 			expiry.Reset(twin.Until(ctx, ours.sent.Add(l.TTL)))
-		} else if err == NoDelayErrLost {
+		} else if err == ErrNoDelayLost {
 			lost()
 			return
 		}
@@ -170,7 +170,7 @@ func (l NoDelayLock) renew(ctx context.Context, ours noDelaySession) error {
 	defer cancel()
 	found, _, err := l.Consul.Session().Renew(ours.id, noDelayWriteOptions(ctx))
 	if err == nil && found == nil {
-		return NoDelayErrLost
+		return ErrNoDelayLost
 	}
 	return err
 }
@@ -182,7 +182,7 @@ func (l NoDelayLock) release(ctx context.Context, ours noDelaySession) error {
 	defer cancel()
 	freed, _, err := l.Consul.KV().Release(l.claim(ours), noDelayWriteOptions(ctx))
 	if err == nil && !freed {
-		return NoDelayErrLost
+		return ErrNoDelayLost
 	}
 	return err
 }
@@ -216,7 +216,7 @@ func noDelaySleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func noDelayCombine(err, next error) error {
-	if errors.Is(err, NoDelayErrLost) && errors.Is(next, NoDelayErrLost) {
+	if errors.Is(err, ErrNoDelayLost) && errors.Is(next, ErrNoDelayLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	NoTimerErrHeld = twin.ErrHeld
+	ErrNoTimerHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	NoTimerErrLost = twin.ErrLost
+	ErrNoTimerLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -61,15 +61,15 @@ func (l NoTimerLock) Do(ctx context.Context, work NoTimerWork) (err error) {
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, ours, func() { stop(NoTimerErrLost) })
+	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrNoTimerLost) })
 	err = work(held)
 	return noTimerCombine(err, noTimerLoss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func noTimerLoss(held context.Context) error {
-	if context.Cause(held) == NoTimerErrLost {
-		return NoTimerErrLost
+	if context.Cause(held) == ErrNoTimerLost {
+		return ErrNoTimerLost
 	}
 	return nil
 }
@@ -79,13 +79,13 @@ func (l NoTimerLock) acquire(ctx context.Context) (noTimerLease, error) {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != NoTimerErrHeld {
+		if err != ErrNoTimerHeld {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return noTimerLease{}, NoTimerErrHeld
+			return noTimerLease{}, ErrNoTimerHeld
 		case 2:
 		}
 	}
@@ -101,7 +101,7 @@ func (l NoTimerLock) try(ctx context.Context) (noTimerLease, error) {
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return noTimerLease{}, NoTimerErrHeld
+		return noTimerLease{}, ErrNoTimerHeld
 	}
 	return noTimerLease{owner, sent}, err
 }
@@ -113,7 +113,7 @@ func (l NoTimerLock) watchdog(ctx context.Context, ours noTimerLease, lost func(
 	for noTimerSleepUntil(ctx, ours.sent.Add(l.TTL/3)) {
 		ours.sent = twin.Now(ctx)
 		err := l.renew(ctx, ours)
-		if err == NoTimerErrLost {
+		if err == ErrNoTimerLost {
 			lost()
 			return
 		}
@@ -132,7 +132,7 @@ func (l NoTimerLock) renew(ctx context.Context, ours noTimerLease) error {
 	renewed, err := l.Redis.Eval(ctx, noTimerRenewScript, []string{l.Key},
 		ours.owner, l.TTL.Milliseconds()).Bool()
 	if err == nil && !renewed {
-		return NoTimerErrLost
+		return ErrNoTimerLost
 	}
 	return err
 }
@@ -150,7 +150,7 @@ func (l NoTimerLock) release(ctx context.Context, ours noTimerLease) error {
 	deleted, err := l.Redis.Eval(ctx, noTimerReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return NoTimerErrLost
+		return ErrNoTimerLost
 	}
 	return err
 }
@@ -166,7 +166,7 @@ func noTimerSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func noTimerCombine(err, next error) error {
-	if errors.Is(err, NoTimerErrLost) && errors.Is(next, NoTimerErrLost) {
+	if errors.Is(err, ErrNoTimerLost) && errors.Is(next, ErrNoTimerLost) {
 		return err
 	}
 	return errors.Join(err, next)

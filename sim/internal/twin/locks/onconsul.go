@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	OnconsulErrHeld = twin.ErrHeld
+	ErrOnconsulHeld = twin.ErrHeld
 	// ErrLost means that the lock, or our wait for it, ended early.
-	OnconsulErrLost = twin.ErrLost
+	ErrOnconsulLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -59,7 +59,7 @@ func (l OnconsulLock) Do(ctx context.Context, work OnconsulWork) (err error) {
 	// Renew from now on: a waiter needs its session too.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, ours, func() { stop(OnconsulErrLost) })
+	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrOnconsulLost) })
 
 	token, err := l.acquire(held, ours)
 	if err == nil {
@@ -71,8 +71,8 @@ func (l OnconsulLock) Do(ctx context.Context, work OnconsulWork) (err error) {
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func onconsulLoss(held context.Context) error {
-	if context.Cause(held) == OnconsulErrLost {
-		return OnconsulErrLost
+	if context.Cause(held) == ErrOnconsulLost {
+		return ErrOnconsulLost
 	}
 	return nil
 }
@@ -106,7 +106,7 @@ func (l OnconsulLock) acquire(ctx context.Context, ours onconsulSession) (int64,
 		case key.Session == ours.id: // we have the lock
 			return int64(key.ModifyIndex), nil
 		case waiting.Err() != nil: // Wait is over
-			return 0, OnconsulErrHeld
+			return 0, ErrOnconsulHeld
 		case key.Session == "":
 			// We were refused, yet nobody holds the key, as happens during
 			// a lock-delay. Consul does not announce its end, so we poll.
@@ -159,7 +159,7 @@ func (l OnconsulLock) watchdog(ctx context.Context, ours onconsulSession, lost f
 		err := l.renew(ctx, ours)
 		if err == nil {
 			expiry.Reset(twin.Until(ctx, ours.sent.Add(l.TTL)))
-		} else if err == OnconsulErrLost {
+		} else if err == ErrOnconsulLost {
 			lost()
 			return
 		}
@@ -171,7 +171,7 @@ func (l OnconsulLock) renew(ctx context.Context, ours onconsulSession) error {
 	defer cancel()
 	found, _, err := l.Consul.Session().Renew(ours.id, onconsulWriteOptions(ctx))
 	if err == nil && found == nil {
-		return OnconsulErrLost
+		return ErrOnconsulLost
 	}
 	return err
 }
@@ -183,7 +183,7 @@ func (l OnconsulLock) release(ctx context.Context, ours onconsulSession) error {
 	defer cancel()
 	freed, _, err := l.Consul.KV().Release(l.claim(ours), onconsulWriteOptions(ctx))
 	if err == nil && !freed {
-		return OnconsulErrLost
+		return ErrOnconsulLost
 	}
 	return err
 }
@@ -217,7 +217,7 @@ func onconsulSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func onconsulCombine(err, next error) error {
-	if errors.Is(err, OnconsulErrLost) && errors.Is(next, OnconsulErrLost) {
+	if errors.Is(err, ErrOnconsulLost) && errors.Is(next, ErrOnconsulLost) {
 		return err
 	}
 	return errors.Join(err, next)

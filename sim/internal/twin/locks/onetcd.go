@@ -20,9 +20,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	OnetcdErrHeld = twin.ErrHeld
+	ErrOnetcdHeld = twin.ErrHeld
 	// ErrLost means that the lock, or our wait for it, ended early.
-	OnetcdErrLost = twin.ErrLost
+	ErrOnetcdLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -62,7 +62,7 @@ func (l OnetcdLock) Do(ctx context.Context, work OnetcdWork) (err error) {
 	// Renew from now on: a waiter's key needs the lease too.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, ours, func() { stop(OnetcdErrLost) })
+	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrOnetcdLost) })
 
 	revision, err := l.join(held, ours)
 	if err == nil {
@@ -76,8 +76,8 @@ func (l OnetcdLock) Do(ctx context.Context, work OnetcdWork) (err error) {
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func onetcdLoss(held context.Context) error {
-	if context.Cause(held) == OnetcdErrLost {
-		return OnetcdErrLost
+	if context.Cause(held) == ErrOnetcdLost {
+		return ErrOnetcdLost
 	}
 	return nil
 }
@@ -120,11 +120,11 @@ func (l OnetcdLock) awaitTurn(ctx context.Context, revision int64) error {
 		case err != nil:
 			return err
 		case len(got.Kvs) == 0 || got.Kvs[0].CreateRevision != revision:
-			return OnetcdErrLost // our key is gone: its lease may have ended
+			return ErrOnetcdLost // our key is gone: its lease may have ended
 		case len(got.Kvs) == 1:
 			return nil // nobody is ahead of us, so we have the lock
 		case l.Wait == 0:
-			return OnetcdErrHeld
+			return ErrOnetcdHeld
 		}
 		// Watch from just after our read, so that we miss no change. The
 		// channel is also closed when ctx ends.
@@ -136,7 +136,7 @@ func (l OnetcdLock) awaitTurn(ctx context.Context, revision int64) error {
 				onetcdSleepUntil(ctx, twin.Now(ctx).Add(time.Second))
 			}
 		case 1:
-			return OnetcdErrHeld
+			return ErrOnetcdHeld
 		}
 	}
 }
@@ -185,7 +185,7 @@ func (l OnetcdLock) release(ctx context.Context, ours onetcdLease) error {
 	defer cancel()
 	_, err := l.Etcd.Revoke(ctx, ours.id)
 	if err == rpctypes.ErrLeaseNotFound {
-		return OnetcdErrLost
+		return ErrOnetcdLost
 	}
 	return err
 }
@@ -201,7 +201,7 @@ func onetcdSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func onetcdCombine(err, next error) error {
-	if errors.Is(err, OnetcdErrLost) && errors.Is(next, OnetcdErrLost) {
+	if errors.Is(err, ErrOnetcdLost) && errors.Is(next, ErrOnetcdLost) {
 		return err
 	}
 	return errors.Join(err, next)

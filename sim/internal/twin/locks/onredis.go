@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	OnredisErrHeld = twin.ErrHeld
+	ErrOnredisHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	OnredisErrLost = twin.ErrLost
+	ErrOnredisLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -65,15 +65,15 @@ func (l OnredisLock) Do(ctx context.Context, work OnredisWork) (err error) {
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, ours, func() { stop(OnredisErrLost) })
+	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrOnredisLost) })
 	err = work(held, ours.token)
 	return onredisCombine(err, onredisLoss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func onredisLoss(held context.Context) error {
-	if context.Cause(held) == OnredisErrLost {
-		return OnredisErrLost
+	if context.Cause(held) == ErrOnredisLost {
+		return ErrOnredisLost
 	}
 	return nil
 }
@@ -83,13 +83,13 @@ func (l OnredisLock) acquire(ctx context.Context) (onredisLease, error) {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != OnredisErrHeld {
+		if err != ErrOnredisHeld {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return onredisLease{}, OnredisErrHeld
+			return onredisLease{}, ErrOnredisHeld
 		case 2:
 		}
 	}
@@ -114,7 +114,7 @@ func (l OnredisLock) try(ctx context.Context) (onredisLease, error) {
 	token, err := l.Redis.Eval(ctx, onredisAcquireScript, keys,
 		owner, l.TTL.Milliseconds()).Int64()
 	if err == nil && token == 0 {
-		return onredisLease{}, OnredisErrHeld
+		return onredisLease{}, ErrOnredisHeld
 	}
 	return onredisLease{owner, sent, token}, err
 }
@@ -131,7 +131,7 @@ func (l OnredisLock) watchdog(ctx context.Context, ours onredisLease, lost func(
 		err := l.renew(ctx, ours)
 		if err == nil {
 			expiry.Reset(twin.Until(ctx, ours.sent.Add(l.TTL)))
-		} else if err == OnredisErrLost {
+		} else if err == ErrOnredisLost {
 			lost()
 			return
 		}
@@ -150,7 +150,7 @@ func (l OnredisLock) renew(ctx context.Context, ours onredisLease) error {
 	renewed, err := l.Redis.Eval(ctx, onredisRenewScript, []string{l.Key},
 		ours.owner, l.TTL.Milliseconds()).Bool()
 	if err == nil && !renewed {
-		return OnredisErrLost
+		return ErrOnredisLost
 	}
 	return err
 }
@@ -168,7 +168,7 @@ func (l OnredisLock) release(ctx context.Context, ours onredisLease) error {
 	deleted, err := l.Redis.Eval(ctx, onredisReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return OnredisErrLost
+		return ErrOnredisLost
 	}
 	return err
 }
@@ -184,7 +184,7 @@ func onredisSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func onredisCombine(err, next error) error {
-	if errors.Is(err, OnredisErrLost) && errors.Is(next, OnredisErrLost) {
+	if errors.Is(err, ErrOnredisLost) && errors.Is(next, ErrOnredisLost) {
 		return err
 	}
 	return errors.Join(err, next)

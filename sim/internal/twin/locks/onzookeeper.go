@@ -19,9 +19,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	OnzookeeperErrHeld = twin.ErrHeld
+	ErrOnzookeeperHeld = twin.ErrHeld
 	// ErrLost means that the lock, or our wait for it, ended early.
-	OnzookeeperErrLost = twin.ErrLost
+	ErrOnzookeeperLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -68,14 +68,14 @@ func (l OnzookeeperLock) Do(ctx context.Context, work OnzookeeperWork) (err erro
 		return err
 	}
 	if !exists {
-		return OnzookeeperErrLost
+		return ErrOnzookeeperLost
 	}
 
 	// Check while we wait, too. Our server can list an outdated queue, so
 	// being first in it does not prove that our session is alive.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, conn, node, began, func() { stop(OnzookeeperErrLost) })
+	twin.Go(ctx, l.watchdog, held, conn, node, began, func() { stop(ErrOnzookeeperLost) })
 
 	err = l.awaitTurn(held, conn, node)
 	if err == nil {
@@ -86,8 +86,8 @@ func (l OnzookeeperLock) Do(ctx context.Context, work OnzookeeperWork) (err erro
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func onzookeeperLoss(held context.Context) error {
-	if context.Cause(held) == OnzookeeperErrLost {
-		return OnzookeeperErrLost
+	if context.Cause(held) == ErrOnzookeeperLost {
+		return ErrOnzookeeperLost
 	}
 	return nil
 }
@@ -120,7 +120,7 @@ func (l OnzookeeperLock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper,
 		case ahead == "":
 			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
-			return OnzookeeperErrHeld
+			return ErrOnzookeeperHeld
 		}
 		_, _, changed, err := conn.GetW(ahead) // sets a watch
 		if err == zk.ErrNoNode {
@@ -131,7 +131,7 @@ func (l OnzookeeperLock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper,
 		switch twin.Select(ctx, changed, giveUp, ctx.Done()) {
 		case 0: // list again: it may be a waiter that gave up
 		case 1:
-			return OnzookeeperErrHeld
+			return ErrOnzookeeperHeld
 		case 2:
 		}
 	}
@@ -148,7 +148,7 @@ func (l OnzookeeperLock) predecessor(conn *twin.ZooKeeper, node string) (string,
 	place := slices.Index(queue, path.Base(node))
 	switch place {
 	case -1:
-		return "", OnzookeeperErrLost // our node is gone
+		return "", ErrOnzookeeperLost // our node is gone
 	case 0:
 		return "", nil
 	}
@@ -176,7 +176,7 @@ func (l OnzookeeperLock) watchdog(ctx context.Context, conn *twin.ZooKeeper, nod
 		err := onzookeeperCheck(conn, node) // expiry fires even if this hangs
 		if err == nil {
 			expiry.Reset(twin.Until(ctx, sent.Add(l.TTL/2)))
-		} else if err == OnzookeeperErrLost {
+		} else if err == ErrOnzookeeperLost {
 			lost()
 			return
 		}
@@ -194,7 +194,7 @@ func onzookeeperCheck(conn *twin.ZooKeeper, node string) error {
 	// our name can then belong to another session.
 	_, stat, err := conn.Get(node)
 	if err == nil && stat.EphemeralOwner != conn.SessionID() {
-		return OnzookeeperErrLost
+		return ErrOnzookeeperLost
 	}
 	return onzookeeperLostIfGone(err)
 }
@@ -211,7 +211,7 @@ func onzookeeperRelease(conn *twin.ZooKeeper, node string) error {
 // lostIfGone returns ErrLost if err means that our node no longer exists.
 func onzookeeperLostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
-		return OnzookeeperErrLost
+		return ErrOnzookeeperLost
 	}
 	return err
 }
@@ -227,7 +227,7 @@ func onzookeeperSleep(ctx context.Context, d time.Duration) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func onzookeeperCombine(err, next error) error {
-	if errors.Is(err, OnzookeeperErrLost) && errors.Is(next, OnzookeeperErrLost) {
+	if errors.Is(err, ErrOnzookeeperLost) && errors.Is(next, ErrOnzookeeperLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	RedisFixedErrHeld = twin.ErrHeld
+	ErrRedisFixedHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	RedisFixedErrLost = twin.ErrLost
+	ErrRedisFixedLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -64,7 +64,7 @@ func (l RedisFixedLock) Do(ctx context.Context, work RedisFixedWork) (err error)
 	defer func() { err = redisFixedCombine(err, l.release(ctx, ours)) }()
 
 	expiry := ours.sent.Add(l.TTL) // counted from before the request
-	held, stop := twin.WithDeadlineCause(ctx, expiry, RedisFixedErrLost)
+	held, stop := twin.WithDeadlineCause(ctx, expiry, ErrRedisFixedLost)
 	defer stop()
 	err = work(held, ours.token)
 	return redisFixedCombine(err, redisFixedLoss(held))
@@ -72,8 +72,8 @@ func (l RedisFixedLock) Do(ctx context.Context, work RedisFixedWork) (err error)
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func redisFixedLoss(held context.Context) error {
-	if context.Cause(held) == RedisFixedErrLost {
-		return RedisFixedErrLost
+	if context.Cause(held) == ErrRedisFixedLost {
+		return ErrRedisFixedLost
 	}
 	return nil
 }
@@ -83,13 +83,13 @@ func (l RedisFixedLock) acquire(ctx context.Context) (redisFixedLease, error) {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != RedisFixedErrHeld {
+		if err != ErrRedisFixedHeld {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return redisFixedLease{}, RedisFixedErrHeld
+			return redisFixedLease{}, ErrRedisFixedHeld
 		case 2:
 		}
 	}
@@ -114,7 +114,7 @@ func (l RedisFixedLock) try(ctx context.Context) (redisFixedLease, error) {
 	token, err := l.Redis.Eval(ctx, redisFixedAcquireScript, keys,
 		owner, l.TTL.Milliseconds()).Int64()
 	if err == nil && token == 0 {
-		return redisFixedLease{}, RedisFixedErrHeld
+		return redisFixedLease{}, ErrRedisFixedHeld
 	}
 	return redisFixedLease{owner, sent, token}, err
 }
@@ -132,14 +132,14 @@ func (l RedisFixedLock) release(ctx context.Context, ours redisFixedLease) error
 	deleted, err := l.Redis.Eval(ctx, redisFixedReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return RedisFixedErrLost
+		return ErrRedisFixedLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func redisFixedCombine(err, next error) error {
-	if errors.Is(err, RedisFixedErrLost) && errors.Is(next, RedisFixedErrLost) {
+	if errors.Is(err, ErrRedisFixedLost) && errors.Is(next, ErrRedisFixedLost) {
 		return err
 	}
 	return errors.Join(err, next)

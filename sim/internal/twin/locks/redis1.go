@@ -20,9 +20,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	Redis1ErrHeld = twin.ErrHeld
+	ErrRedis1Held = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	Redis1ErrLost = twin.ErrLost
+	ErrRedis1Lost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -62,7 +62,7 @@ func (l Redis1Lock) Do(ctx context.Context, work Redis1Work) (err error) {
 	defer func() { err = redis1Combine(err, l.release(ctx, ours)) }()
 
 	expiry := ours.sent.Add(l.TTL) // counted from before the request
-	held, stop := twin.WithDeadlineCause(ctx, expiry, Redis1ErrLost)
+	held, stop := twin.WithDeadlineCause(ctx, expiry, ErrRedis1Lost)
 	defer stop()
 	err = work(held)
 	return redis1Combine(err, redis1Loss(held))
@@ -70,8 +70,8 @@ func (l Redis1Lock) Do(ctx context.Context, work Redis1Work) (err error) {
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func redis1Loss(held context.Context) error {
-	if context.Cause(held) == Redis1ErrLost {
-		return Redis1ErrLost
+	if context.Cause(held) == ErrRedis1Lost {
+		return ErrRedis1Lost
 	}
 	return nil
 }
@@ -81,13 +81,13 @@ func (l Redis1Lock) acquire(ctx context.Context) (redis1Lease, error) {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != Redis1ErrHeld {
+		if err != ErrRedis1Held {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return redis1Lease{}, Redis1ErrHeld
+			return redis1Lease{}, ErrRedis1Held
 		case 2:
 		}
 	}
@@ -102,7 +102,7 @@ func (l Redis1Lock) try(ctx context.Context) (redis1Lease, error) {
 	owner, sent := twin.Text(ctx), twin.Now(ctx) // a new random id
 	created, err := l.Redis.Do(ctx, "SETNX", l.Key, owner).Bool()
 	if !created {
-		return redis1Lease{}, cmp.Or(err, Redis1ErrHeld)
+		return redis1Lease{}, cmp.Or(err, ErrRedis1Held)
 	}
 	seconds := math.Ceil(l.TTL.Seconds())
 	err = l.Redis.Do(ctx, "EXPIRE", l.Key, seconds).Err()
@@ -115,14 +115,14 @@ func (l Redis1Lock) release(ctx context.Context, ours redis1Lease) error {
 	defer cancel()
 	deleted, err := l.Redis.Do(ctx, "DEL", l.Key).Bool()
 	if err == nil && !deleted {
-		return Redis1ErrLost
+		return ErrRedis1Lost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func redis1Combine(err, next error) error {
-	if errors.Is(err, Redis1ErrLost) && errors.Is(next, Redis1ErrLost) {
+	if errors.Is(err, ErrRedis1Lost) && errors.Is(next, ErrRedis1Lost) {
 		return err
 	}
 	return errors.Join(err, next)

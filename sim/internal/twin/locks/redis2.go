@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	Redis2ErrHeld = twin.ErrHeld
+	ErrRedis2Held = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	Redis2ErrLost = twin.ErrLost
+	ErrRedis2Lost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -60,7 +60,7 @@ func (l Redis2Lock) Do(ctx context.Context, work Redis2Work) (err error) {
 	defer func() { err = redis2Combine(err, l.release(ctx, ours)) }()
 
 	expiry := ours.sent.Add(l.TTL) // counted from before the request
-	held, stop := twin.WithDeadlineCause(ctx, expiry, Redis2ErrLost)
+	held, stop := twin.WithDeadlineCause(ctx, expiry, ErrRedis2Lost)
 	defer stop()
 	err = work(held)
 	return redis2Combine(err, redis2Loss(held))
@@ -68,8 +68,8 @@ func (l Redis2Lock) Do(ctx context.Context, work Redis2Work) (err error) {
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func redis2Loss(held context.Context) error {
-	if context.Cause(held) == Redis2ErrLost {
-		return Redis2ErrLost
+	if context.Cause(held) == ErrRedis2Lost {
+		return ErrRedis2Lost
 	}
 	return nil
 }
@@ -79,13 +79,13 @@ func (l Redis2Lock) acquire(ctx context.Context) (redis2Lease, error) {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != Redis2ErrHeld {
+		if err != ErrRedis2Held {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return redis2Lease{}, Redis2ErrHeld
+			return redis2Lease{}, ErrRedis2Held
 		case 2:
 		}
 	}
@@ -101,7 +101,7 @@ func (l Redis2Lock) try(ctx context.Context) (redis2Lease, error) {
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return redis2Lease{}, Redis2ErrHeld
+		return redis2Lease{}, ErrRedis2Held
 	}
 	return redis2Lease{owner, sent}, err
 }
@@ -112,14 +112,14 @@ func (l Redis2Lock) release(ctx context.Context, ours redis2Lease) error {
 	defer cancel()
 	deleted, err := l.Redis.Do(ctx, "DEL", l.Key).Bool()
 	if err == nil && !deleted {
-		return Redis2ErrLost
+		return ErrRedis2Lost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func redis2Combine(err, next error) error {
-	if errors.Is(err, Redis2ErrLost) && errors.Is(next, Redis2ErrLost) {
+	if errors.Is(err, ErrRedis2Lost) && errors.Is(next, ErrRedis2Lost) {
 		return err
 	}
 	return errors.Join(err, next)

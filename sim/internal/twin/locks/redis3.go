@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	Redis3ErrHeld = twin.ErrHeld
+	ErrRedis3Held = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	Redis3ErrLost = twin.ErrLost
+	ErrRedis3Lost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -60,7 +60,7 @@ func (l Redis3Lock) Do(ctx context.Context, work Redis3Work) (err error) {
 	defer func() { err = redis3Combine(err, l.release(ctx, ours)) }()
 
 	expiry := ours.sent.Add(l.TTL) // counted from before the request
-	held, stop := twin.WithDeadlineCause(ctx, expiry, Redis3ErrLost)
+	held, stop := twin.WithDeadlineCause(ctx, expiry, ErrRedis3Lost)
 	defer stop()
 	err = work(held)
 	return redis3Combine(err, redis3Loss(held))
@@ -68,8 +68,8 @@ func (l Redis3Lock) Do(ctx context.Context, work Redis3Work) (err error) {
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func redis3Loss(held context.Context) error {
-	if context.Cause(held) == Redis3ErrLost {
-		return Redis3ErrLost
+	if context.Cause(held) == ErrRedis3Lost {
+		return ErrRedis3Lost
 	}
 	return nil
 }
@@ -79,13 +79,13 @@ func (l Redis3Lock) acquire(ctx context.Context) (redis3Lease, error) {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != Redis3ErrHeld {
+		if err != ErrRedis3Held {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return redis3Lease{}, Redis3ErrHeld
+			return redis3Lease{}, ErrRedis3Held
 		case 2:
 		}
 	}
@@ -101,7 +101,7 @@ func (l Redis3Lock) try(ctx context.Context) (redis3Lease, error) {
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return redis3Lease{}, Redis3ErrHeld
+		return redis3Lease{}, ErrRedis3Held
 	}
 	return redis3Lease{owner, sent}, err
 }
@@ -120,14 +120,14 @@ func (l Redis3Lock) release(ctx context.Context, ours redis3Lease) error {
 	deleted, err := l.Redis.Eval(ctx, redis3ReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return Redis3ErrLost
+		return ErrRedis3Lost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func redis3Combine(err, next error) error {
-	if errors.Is(err, Redis3ErrLost) && errors.Is(next, Redis3ErrLost) {
+	if errors.Is(err, ErrRedis3Lost) && errors.Is(next, ErrRedis3Lost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	Redis4ErrHeld = twin.ErrHeld
+	ErrRedis4Held = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	Redis4ErrLost = twin.ErrLost
+	ErrRedis4Lost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -61,15 +61,15 @@ func (l Redis4Lock) Do(ctx context.Context, work Redis4Work) (err error) {
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, ours, func() { stop(Redis4ErrLost) })
+	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrRedis4Lost) })
 	err = work(held)
 	return redis4Combine(err, redis4Loss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func redis4Loss(held context.Context) error {
-	if context.Cause(held) == Redis4ErrLost {
-		return Redis4ErrLost
+	if context.Cause(held) == ErrRedis4Lost {
+		return ErrRedis4Lost
 	}
 	return nil
 }
@@ -79,13 +79,13 @@ func (l Redis4Lock) acquire(ctx context.Context) (redis4Lease, error) {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != Redis4ErrHeld {
+		if err != ErrRedis4Held {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return redis4Lease{}, Redis4ErrHeld
+			return redis4Lease{}, ErrRedis4Held
 		case 2:
 		}
 	}
@@ -101,7 +101,7 @@ func (l Redis4Lock) try(ctx context.Context) (redis4Lease, error) {
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return redis4Lease{}, Redis4ErrHeld
+		return redis4Lease{}, ErrRedis4Held
 	}
 	return redis4Lease{owner, sent}, err
 }
@@ -118,7 +118,7 @@ func (l Redis4Lock) watchdog(ctx context.Context, ours redis4Lease, lost func())
 		err := l.renew(ctx, ours)
 		if err == nil {
 			expiry.Reset(twin.Until(ctx, ours.sent.Add(l.TTL)))
-		} else if err == Redis4ErrLost {
+		} else if err == ErrRedis4Lost {
 			lost()
 			return
 		}
@@ -137,7 +137,7 @@ func (l Redis4Lock) renew(ctx context.Context, ours redis4Lease) error {
 	renewed, err := l.Redis.Eval(ctx, redis4RenewScript, []string{l.Key},
 		ours.owner, l.TTL.Milliseconds()).Bool()
 	if err == nil && !renewed {
-		return Redis4ErrLost
+		return ErrRedis4Lost
 	}
 	return err
 }
@@ -155,7 +155,7 @@ func (l Redis4Lock) release(ctx context.Context, ours redis4Lease) error {
 	deleted, err := l.Redis.Eval(ctx, redis4ReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return Redis4ErrLost
+		return ErrRedis4Lost
 	}
 	return err
 }
@@ -171,7 +171,7 @@ func redis4SleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func redis4Combine(err, next error) error {
-	if errors.Is(err, Redis4ErrLost) && errors.Is(next, Redis4ErrLost) {
+	if errors.Is(err, ErrRedis4Lost) && errors.Is(next, ErrRedis4Lost) {
 		return err
 	}
 	return errors.Join(err, next)

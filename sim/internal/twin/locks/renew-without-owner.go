@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	RenewWithoutOwnerErrHeld = twin.ErrHeld
+	ErrRenewWithoutOwnerHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	RenewWithoutOwnerErrLost = twin.ErrLost
+	ErrRenewWithoutOwnerLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -61,15 +61,15 @@ func (l RenewWithoutOwnerLock) Do(ctx context.Context, work RenewWithoutOwnerWor
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, ours, func() { stop(RenewWithoutOwnerErrLost) })
+	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrRenewWithoutOwnerLost) })
 	err = work(held)
 	return renewWithoutOwnerCombine(err, renewWithoutOwnerLoss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func renewWithoutOwnerLoss(held context.Context) error {
-	if context.Cause(held) == RenewWithoutOwnerErrLost {
-		return RenewWithoutOwnerErrLost
+	if context.Cause(held) == ErrRenewWithoutOwnerLost {
+		return ErrRenewWithoutOwnerLost
 	}
 	return nil
 }
@@ -79,13 +79,13 @@ func (l RenewWithoutOwnerLock) acquire(ctx context.Context) (renewWithoutOwnerLe
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != RenewWithoutOwnerErrHeld {
+		if err != ErrRenewWithoutOwnerHeld {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return renewWithoutOwnerLease{}, RenewWithoutOwnerErrHeld
+			return renewWithoutOwnerLease{}, ErrRenewWithoutOwnerHeld
 		case 2:
 		}
 	}
@@ -101,7 +101,7 @@ func (l RenewWithoutOwnerLock) try(ctx context.Context) (renewWithoutOwnerLease,
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return renewWithoutOwnerLease{}, RenewWithoutOwnerErrHeld
+		return renewWithoutOwnerLease{}, ErrRenewWithoutOwnerHeld
 	}
 	return renewWithoutOwnerLease{owner, sent}, err
 }
@@ -118,7 +118,7 @@ func (l RenewWithoutOwnerLock) watchdog(ctx context.Context, ours renewWithoutOw
 		err := l.renew(ctx, ours)
 		if err == nil {
 			expiry.Reset(twin.Until(ctx, ours.sent.Add(l.TTL)))
-		} else if err == RenewWithoutOwnerErrLost {
+		} else if err == ErrRenewWithoutOwnerLost {
 			lost()
 			return
 		}
@@ -134,7 +134,7 @@ func (l RenewWithoutOwnerLock) renew(ctx context.Context, ours renewWithoutOwner
 	renewed, err := l.Redis.Eval(ctx, renewWithoutOwnerRenewScript, []string{l.Key},
 		ours.owner, l.TTL.Milliseconds()).Bool()
 	if err == nil && !renewed {
-		return RenewWithoutOwnerErrLost
+		return ErrRenewWithoutOwnerLost
 	}
 	return err
 }
@@ -152,7 +152,7 @@ func (l RenewWithoutOwnerLock) release(ctx context.Context, ours renewWithoutOwn
 	deleted, err := l.Redis.Eval(ctx, renewWithoutOwnerReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return RenewWithoutOwnerErrLost
+		return ErrRenewWithoutOwnerLost
 	}
 	return err
 }
@@ -168,7 +168,7 @@ func renewWithoutOwnerSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func renewWithoutOwnerCombine(err, next error) error {
-	if errors.Is(err, RenewWithoutOwnerErrLost) && errors.Is(next, RenewWithoutOwnerErrLost) {
+	if errors.Is(err, ErrRenewWithoutOwnerLost) && errors.Is(next, ErrRenewWithoutOwnerLost) {
 		return err
 	}
 	return errors.Join(err, next)

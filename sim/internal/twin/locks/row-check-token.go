@@ -19,7 +19,7 @@ import (
 )
 
 // ErrRefused means that a write has changed nothing.
-var RowCheckTokenErrRefused = errors.New("the write was refused")
+var ErrRowCheckTokenRefused = errors.New("the write was refused")
 
 // Row names a row of the table.
 type RowCheckTokenRow struct {
@@ -36,14 +36,14 @@ func (r RowCheckTokenRow) Write(ctx context.Context, value, token int64) error {
 	var highest int64
 	err := r.DB.QueryRowContext(ctx, query, r.Name).Scan(&highest)
 	if err != nil || token < highest {
-		return cmp.Or(err, RowCheckTokenErrRefused)
+		return cmp.Or(err, ErrRowCheckTokenRefused)
 	}
 	result, err := r.DB.ExecContext(ctx, rowCheckTokenUpdateSQL, value, token, r.Name)
 	if err != nil {
 		return err
 	}
 	if changed, err := result.RowsAffected(); changed == 0 {
-		return cmp.Or(err, RowCheckTokenErrRefused)
+		return cmp.Or(err, ErrRowCheckTokenRefused)
 	}
 	return nil
 }

@@ -19,7 +19,7 @@ import (
 )
 
 // ErrRefused means that a write has changed nothing.
-var RowFencedErrRefused = errors.New("the write was refused")
+var ErrRowFencedRefused = errors.New("the write was refused")
 
 // Row names a row of the table.
 type RowFencedRow struct {
@@ -37,7 +37,7 @@ func (r RowFencedRow) Write(ctx context.Context, value, token int64) error {
 		return err
 	}
 	if changed, err := result.RowsAffected(); changed == 0 {
-		return cmp.Or(err, RowFencedErrRefused)
+		return cmp.Or(err, ErrRowFencedRefused)
 	}
 	return nil
 }

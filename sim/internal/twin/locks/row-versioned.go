@@ -19,7 +19,7 @@ import (
 )
 
 // ErrRefused means that a write has changed nothing.
-var RowVersionedErrRefused = errors.New("the write was refused")
+var ErrRowVersionedRefused = errors.New("the write was refused")
 
 // Row names a row of the table.
 type RowVersionedRow struct {
@@ -37,7 +37,7 @@ func (r RowVersionedRow) Write(ctx context.Context, value, version int64) error 
 		return err
 	}
 	if changed, err := result.RowsAffected(); changed == 0 {
-		return cmp.Or(err, RowVersionedErrRefused)
+		return cmp.Or(err, ErrRowVersionedRefused)
 	}
 	return nil
 }
@@ -53,7 +53,7 @@ func (r RowVersionedRow) Update(ctx context.Context, decide func(int64) int64) e
 			return err
 		}
 		err := r.Write(ctx, decide(value), version)
-		if err != RowVersionedErrRefused {
+		if err != ErrRowVersionedRefused {
 			return err
 		}
 	}

@@ -19,7 +19,7 @@ import (
 )
 
 // ErrRefused means that a write has changed nothing.
-var RowErrRefused = errors.New("the write was refused")
+var ErrRowRefused = errors.New("the write was refused")
 
 // Row names a row of the table.
 type RowRow struct {
@@ -37,7 +37,7 @@ func (r RowRow) Write(ctx context.Context, value, token int64) error {
 		return err
 	}
 	if changed, err := result.RowsAffected(); changed == 0 {
-		return cmp.Or(err, RowErrRefused)
+		return cmp.Or(err, ErrRowRefused)
 	}
 	return nil
 }

@@ -20,9 +20,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	SetnxDeferErrHeld = twin.ErrHeld
+	ErrSetnxDeferHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	SetnxDeferErrLost = twin.ErrLost
+	ErrSetnxDeferLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -62,7 +62,7 @@ func (l SetnxDeferLock) Do(ctx context.Context, work SetnxDeferWork) (err error)
 	defer func() { err = setnxDeferCombine(err, l.release(ctx, ours)) }()
 
 	expiry := ours.sent.Add(l.TTL) // counted from before the request
-	held, stop := twin.WithDeadlineCause(ctx, expiry, SetnxDeferErrLost)
+	held, stop := twin.WithDeadlineCause(ctx, expiry, ErrSetnxDeferLost)
 	defer stop()
 	err = work(held)
 	return setnxDeferCombine(err, setnxDeferLoss(held))
@@ -70,8 +70,8 @@ func (l SetnxDeferLock) Do(ctx context.Context, work SetnxDeferWork) (err error)
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func setnxDeferLoss(held context.Context) error {
-	if context.Cause(held) == SetnxDeferErrLost {
-		return SetnxDeferErrLost
+	if context.Cause(held) == ErrSetnxDeferLost {
+		return ErrSetnxDeferLost
 	}
 	return nil
 }
@@ -81,13 +81,13 @@ func (l SetnxDeferLock) acquire(ctx context.Context) (setnxDeferLease, error) {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != SetnxDeferErrHeld {
+		if err != ErrSetnxDeferHeld {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return setnxDeferLease{}, SetnxDeferErrHeld
+			return setnxDeferLease{}, ErrSetnxDeferHeld
 		case 2:
 		}
 	}
@@ -102,7 +102,7 @@ func (l SetnxDeferLock) try(ctx context.Context) (setnxDeferLease, error) {
 	owner, sent := twin.Text(ctx), twin.Now(ctx) // a new random id
 	created, err := l.Redis.Do(ctx, "SETNX", l.Key, owner).Bool()
 	if !created {
-		return setnxDeferLease{}, cmp.Or(err, SetnxDeferErrHeld)
+		return setnxDeferLease{}, cmp.Or(err, ErrSetnxDeferHeld)
 	}
 	defer func() {
 		if err != nil { // the key may have no TTL
@@ -120,14 +120,14 @@ func (l SetnxDeferLock) release(ctx context.Context, ours setnxDeferLease) error
 	defer cancel()
 	deleted, err := l.Redis.Do(ctx, "DEL", l.Key).Bool()
 	if err == nil && !deleted {
-		return SetnxDeferErrLost
+		return ErrSetnxDeferLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func setnxDeferCombine(err, next error) error {
-	if errors.Is(err, SetnxDeferErrLost) && errors.Is(next, SetnxDeferErrLost) {
+	if errors.Is(err, ErrSetnxDeferLost) && errors.Is(next, ErrSetnxDeferLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -17,9 +17,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	TableFixedErrHeld = twin.ErrHeld
+	ErrTableFixedHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	TableFixedErrLost = twin.ErrLost
+	ErrTableFixedLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -59,7 +59,7 @@ func (l TableFixedLock) Do(ctx context.Context, work TableFixedWork) (err error)
 	defer func() { err = tableFixedCombine(err, l.release(ctx, ours)) }()
 
 	expiry := ours.sent.Add(l.TTL) // counted from before the request
-	held, stop := twin.WithDeadlineCause(ctx, expiry, TableFixedErrLost)
+	held, stop := twin.WithDeadlineCause(ctx, expiry, ErrTableFixedLost)
 	defer stop()
 	err = work(held, ours.token)
 	return tableFixedCombine(err, tableFixedLoss(held))
@@ -67,8 +67,8 @@ func (l TableFixedLock) Do(ctx context.Context, work TableFixedWork) (err error)
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func tableFixedLoss(held context.Context) error {
-	if context.Cause(held) == TableFixedErrLost {
-		return TableFixedErrLost
+	if context.Cause(held) == ErrTableFixedLost {
+		return ErrTableFixedLost
 	}
 	return nil
 }
@@ -78,13 +78,13 @@ func (l TableFixedLock) acquire(ctx context.Context) (tableFixedLease, error) {
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != TableFixedErrHeld {
+		if err != ErrTableFixedHeld {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return tableFixedLease{}, TableFixedErrHeld
+			return tableFixedLease{}, ErrTableFixedHeld
 		case 2:
 		}
 	}
@@ -107,7 +107,7 @@ func (l TableFixedLock) try(ctx context.Context) (tableFixedLease, error) {
 	err := l.DB.QueryRowContext(ctx, tableFixedAcquireSQL,
 		l.Key, ours.owner, l.TTL.Milliseconds()).Scan(&ours.token)
 	if err == sql.ErrNoRows { // neither inserted nor updated
-		return tableFixedLease{}, TableFixedErrHeld
+		return tableFixedLease{}, ErrTableFixedHeld
 	}
 	return ours, err
 }
@@ -131,14 +131,14 @@ func (l TableFixedLock) release(ctx context.Context, ours tableFixedLease) error
 func tableFixedCheckOurs(result sql.Result) error {
 	rows, err := result.RowsAffected()
 	if err == nil && rows == 0 {
-		return TableFixedErrLost
+		return ErrTableFixedLost
 	}
 	return err
 }
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func tableFixedCombine(err, next error) error {
-	if errors.Is(err, TableFixedErrLost) && errors.Is(next, TableFixedErrLost) {
+	if errors.Is(err, ErrTableFixedLost) && errors.Is(next, ErrTableFixedLost) {
 		return err
 	}
 	return errors.Join(err, next)

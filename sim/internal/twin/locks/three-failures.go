@@ -18,9 +18,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	ThreeFailuresErrHeld = twin.ErrHeld
+	ErrThreeFailuresHeld = twin.ErrHeld
 	// ErrLost means that the lock ended before we released it.
-	ThreeFailuresErrLost = twin.ErrLost
+	ErrThreeFailuresLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -61,15 +61,15 @@ func (l ThreeFailuresLock) Do(ctx context.Context, work ThreeFailuresWork) (err 
 
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ThreeFailuresErrLost) })
+	twin.Go(ctx, l.watchdog, held, ours, func() { stop(ErrThreeFailuresLost) })
 	err = work(held)
 	return threeFailuresCombine(err, threeFailuresLoss(held))
 }
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func threeFailuresLoss(held context.Context) error {
-	if context.Cause(held) == ThreeFailuresErrLost {
-		return ThreeFailuresErrLost
+	if context.Cause(held) == ErrThreeFailuresLost {
+		return ErrThreeFailuresLost
 	}
 	return nil
 }
@@ -79,13 +79,13 @@ func (l ThreeFailuresLock) acquire(ctx context.Context) (threeFailuresLease, err
 	giveUp := twin.After(ctx, l.Wait)
 	for ctx.Err() == nil {
 		ours, err := l.try(ctx)
-		if err != ThreeFailuresErrHeld {
+		if err != ErrThreeFailuresHeld {
 			return ours, err
 		}
 		switch twin.Select(ctx, twin.After(ctx, l.Poll), giveUp, ctx.Done()) {
 		case 0:
 		case 1:
-			return threeFailuresLease{}, ThreeFailuresErrHeld
+			return threeFailuresLease{}, ErrThreeFailuresHeld
 		case 2:
 		}
 	}
@@ -101,7 +101,7 @@ func (l ThreeFailuresLock) try(ctx context.Context) (threeFailuresLease, error) 
 	err := l.Redis.Do(ctx, "SET", l.Key, owner,
 		"NX", "PX", l.TTL.Milliseconds()).Err()
 	if err == redis.Nil { // the key exists
-		return threeFailuresLease{}, ThreeFailuresErrHeld
+		return threeFailuresLease{}, ErrThreeFailuresHeld
 	}
 	return threeFailuresLease{owner, sent}, err
 }
@@ -117,7 +117,7 @@ func (l ThreeFailuresLock) watchdog(ctx context.Context, ours threeFailuresLease
 		failures++
 		if err == nil {
 			failures = 0
-		} else if err == ThreeFailuresErrLost || failures == 3 {
+		} else if err == ErrThreeFailuresLost || failures == 3 {
 			lost()
 			return
 		}
@@ -136,7 +136,7 @@ func (l ThreeFailuresLock) renew(ctx context.Context, ours threeFailuresLease) e
 	renewed, err := l.Redis.Eval(ctx, threeFailuresRenewScript, []string{l.Key},
 		ours.owner, l.TTL.Milliseconds()).Bool()
 	if err == nil && !renewed {
-		return ThreeFailuresErrLost
+		return ErrThreeFailuresLost
 	}
 	return err
 }
@@ -154,7 +154,7 @@ func (l ThreeFailuresLock) release(ctx context.Context, ours threeFailuresLease)
 	deleted, err := l.Redis.Eval(ctx, threeFailuresReleaseScript, []string{l.Key},
 		ours.owner).Bool()
 	if err == nil && !deleted {
-		return ThreeFailuresErrLost
+		return ErrThreeFailuresLost
 	}
 	return err
 }
@@ -170,7 +170,7 @@ func threeFailuresSleepUntil(ctx context.Context, t time.Time) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func threeFailuresCombine(err, next error) error {
-	if errors.Is(err, ThreeFailuresErrLost) && errors.Is(next, ThreeFailuresErrLost) {
+	if errors.Is(err, ErrThreeFailuresLost) && errors.Is(next, ErrThreeFailuresLost) {
 		return err
 	}
 	return errors.Join(err, next)

@@ -19,9 +19,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	WatchGapErrHeld = twin.ErrHeld
+	ErrWatchGapHeld = twin.ErrHeld
 	// ErrLost means that the lock, or our wait for it, ended early.
-	WatchGapErrLost = twin.ErrLost
+	ErrWatchGapLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -68,14 +68,14 @@ func (l WatchGapLock) Do(ctx context.Context, work WatchGapWork) (err error) {
 		return err
 	}
 	if !exists {
-		return WatchGapErrLost
+		return ErrWatchGapLost
 	}
 
 	// Check while we wait, too. Our server can list an outdated queue, so
 	// being first in it does not prove that our session is alive.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, conn, node, began, func() { stop(WatchGapErrLost) })
+	twin.Go(ctx, l.watchdog, held, conn, node, began, func() { stop(ErrWatchGapLost) })
 
 	err = l.awaitTurn(held, conn, node)
 	if err == nil {
@@ -86,8 +86,8 @@ func (l WatchGapLock) Do(ctx context.Context, work WatchGapWork) (err error) {
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func watchGapLoss(held context.Context) error {
-	if context.Cause(held) == WatchGapErrLost {
-		return WatchGapErrLost
+	if context.Cause(held) == ErrWatchGapLost {
+		return ErrWatchGapLost
 	}
 	return nil
 }
@@ -120,7 +120,7 @@ func (l WatchGapLock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper,
 		case ahead == "":
 			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
-			return WatchGapErrHeld
+			return ErrWatchGapHeld
 		}
 		_, _, changed, err := conn.GetW(ahead) // sets a watch
 		if err != nil && err != zk.ErrNoNode {
@@ -129,7 +129,7 @@ func (l WatchGapLock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper,
 		switch twin.Select(ctx, changed, giveUp, ctx.Done()) {
 		case 0: // list again: it may be a waiter that gave up
 		case 1:
-			return WatchGapErrHeld
+			return ErrWatchGapHeld
 		case 2:
 		}
 	}
@@ -146,7 +146,7 @@ func (l WatchGapLock) predecessor(conn *twin.ZooKeeper, node string) (string, er
 	place := slices.Index(queue, path.Base(node))
 	switch place {
 	case -1:
-		return "", WatchGapErrLost // our node is gone
+		return "", ErrWatchGapLost // our node is gone
 	case 0:
 		return "", nil
 	}
@@ -174,7 +174,7 @@ func (l WatchGapLock) watchdog(ctx context.Context, conn *twin.ZooKeeper, node s
 		err := watchGapCheck(conn, node) // expiry fires even if this hangs
 		if err == nil {
 			expiry.Reset(twin.Until(ctx, sent.Add(l.TTL/2)))
-		} else if err == WatchGapErrLost {
+		} else if err == ErrWatchGapLost {
 			lost()
 			return
 		}
@@ -192,7 +192,7 @@ func watchGapCheck(conn *twin.ZooKeeper, node string) error {
 	// our name can then belong to another session.
 	_, stat, err := conn.Get(node)
 	if err == nil && stat.EphemeralOwner != conn.SessionID() {
-		return WatchGapErrLost
+		return ErrWatchGapLost
 	}
 	return watchGapLostIfGone(err)
 }
@@ -206,7 +206,7 @@ func watchGapRelease(conn *twin.ZooKeeper, node string) error {
 // lostIfGone returns ErrLost if err means that our node no longer exists.
 func watchGapLostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
-		return WatchGapErrLost
+		return ErrWatchGapLost
 	}
 	return err
 }
@@ -222,7 +222,7 @@ func watchGapSleep(ctx context.Context, d time.Duration) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func watchGapCombine(err, next error) error {
-	if errors.Is(err, WatchGapErrLost) && errors.Is(next, WatchGapErrLost) {
+	if errors.Is(err, ErrWatchGapLost) && errors.Is(next, ErrWatchGapLost) {
 		return err
 	}
 	return errors.Join(err, next)

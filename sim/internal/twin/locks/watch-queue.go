@@ -19,9 +19,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	WatchQueueErrHeld = twin.ErrHeld
+	ErrWatchQueueHeld = twin.ErrHeld
 	// ErrLost means that the lock, or our wait for it, ended early.
-	WatchQueueErrLost = twin.ErrLost
+	ErrWatchQueueLost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -68,14 +68,14 @@ func (l WatchQueueLock) Do(ctx context.Context, work WatchQueueWork) (err error)
 		return err
 	}
 	if !exists {
-		return WatchQueueErrLost
+		return ErrWatchQueueLost
 	}
 
 	// Check while we wait, too. Our server can list an outdated queue, so
 	// being first in it does not prove that our session is alive.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, conn, node, began, func() { stop(WatchQueueErrLost) })
+	twin.Go(ctx, l.watchdog, held, conn, node, began, func() { stop(ErrWatchQueueLost) })
 
 	err = l.awaitTurn(held, conn, node)
 	if err == nil {
@@ -86,8 +86,8 @@ func (l WatchQueueLock) Do(ctx context.Context, work WatchQueueWork) (err error)
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func watchQueueLoss(held context.Context) error {
-	if context.Cause(held) == WatchQueueErrLost {
-		return WatchQueueErrLost
+	if context.Cause(held) == ErrWatchQueueLost {
+		return ErrWatchQueueLost
 	}
 	return nil
 }
@@ -120,7 +120,7 @@ func (l WatchQueueLock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper,
 		case ahead == "":
 			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
-			return WatchQueueErrHeld
+			return ErrWatchQueueHeld
 		}
 		queue, _, changed, err := conn.ChildrenW(l.Key) // sets a watch
 		if err == nil && !slices.Contains(queue, path.Base(ahead)) {
@@ -131,7 +131,7 @@ func (l WatchQueueLock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper,
 		switch twin.Select(ctx, changed, giveUp, ctx.Done()) {
 		case 0: // list again: it may be a waiter that gave up
 		case 1:
-			return WatchQueueErrHeld
+			return ErrWatchQueueHeld
 		case 2:
 		}
 	}
@@ -148,7 +148,7 @@ func (l WatchQueueLock) predecessor(conn *twin.ZooKeeper, node string) (string, 
 	place := slices.Index(queue, path.Base(node))
 	switch place {
 	case -1:
-		return "", WatchQueueErrLost // our node is gone
+		return "", ErrWatchQueueLost // our node is gone
 	case 0:
 		return "", nil
 	}
@@ -176,7 +176,7 @@ func (l WatchQueueLock) watchdog(ctx context.Context, conn *twin.ZooKeeper, node
 		err := watchQueueCheck(conn, node) // expiry fires even if this hangs
 		if err == nil {
 			expiry.Reset(twin.Until(ctx, sent.Add(l.TTL/2)))
-		} else if err == WatchQueueErrLost {
+		} else if err == ErrWatchQueueLost {
 			lost()
 			return
 		}
@@ -194,7 +194,7 @@ func watchQueueCheck(conn *twin.ZooKeeper, node string) error {
 	// our name can then belong to another session.
 	_, stat, err := conn.Get(node)
 	if err == nil && stat.EphemeralOwner != conn.SessionID() {
-		return WatchQueueErrLost
+		return ErrWatchQueueLost
 	}
 	return watchQueueLostIfGone(err)
 }
@@ -208,7 +208,7 @@ func watchQueueRelease(conn *twin.ZooKeeper, node string) error {
 // lostIfGone returns ErrLost if err means that our node no longer exists.
 func watchQueueLostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
-		return WatchQueueErrLost
+		return ErrWatchQueueLost
 	}
 	return err
 }
@@ -224,7 +224,7 @@ func watchQueueSleep(ctx context.Context, d time.Duration) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func watchQueueCombine(err, next error) error {
-	if errors.Is(err, WatchQueueErrLost) && errors.Is(next, WatchQueueErrLost) {
+	if errors.Is(err, ErrWatchQueueLost) && errors.Is(next, ErrWatchQueueLost) {
 		return err
 	}
 	return errors.Join(err, next)

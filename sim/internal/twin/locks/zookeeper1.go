@@ -19,9 +19,9 @@ import (
 var (
 	// ErrHeld means that no try within Wait found the lock free. If ctx
 	// ends first, even on a busy lock, you get the error of ctx instead.
-	Zookeeper1ErrHeld = twin.ErrHeld
+	ErrZookeeper1Held = twin.ErrHeld
 	// ErrLost means that the lock, or our wait for it, ended early.
-	Zookeeper1ErrLost = twin.ErrLost
+	ErrZookeeper1Lost = twin.ErrLost
 )
 
 // Lock describes a lock. Set every field; only Wait may be zero.
@@ -68,14 +68,14 @@ func (l Zookeeper1Lock) Do(ctx context.Context, work Zookeeper1Work) (err error)
 		return err
 	}
 	if !exists {
-		return Zookeeper1ErrLost
+		return ErrZookeeper1Lost
 	}
 
 	// Check while we wait, too. Our server can list an outdated queue, so
 	// being first in it does not prove that our session is alive.
 	held, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	twin.Go(ctx, l.watchdog, held, conn, node, began, func() { stop(Zookeeper1ErrLost) })
+	twin.Go(ctx, l.watchdog, held, conn, node, began, func() { stop(ErrZookeeper1Lost) })
 
 	err = l.awaitTurn(held, conn, node)
 	if err == nil {
@@ -86,8 +86,8 @@ func (l Zookeeper1Lock) Do(ctx context.Context, work Zookeeper1Work) (err error)
 
 // loss returns ErrLost if that is why held has ended, and otherwise nil.
 func zookeeper1Loss(held context.Context) error {
-	if context.Cause(held) == Zookeeper1ErrLost {
-		return Zookeeper1ErrLost
+	if context.Cause(held) == ErrZookeeper1Lost {
+		return ErrZookeeper1Lost
 	}
 	return nil
 }
@@ -120,7 +120,7 @@ func (l Zookeeper1Lock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper,
 		case ahead == "":
 			return ctx.Err() // we have the lock, unless ctx has ended
 		case l.Wait == 0:
-			return Zookeeper1ErrHeld
+			return ErrZookeeper1Held
 		}
 		_, _, changed, err := conn.GetW(ahead) // sets a watch
 		if err == zk.ErrNoNode {
@@ -131,7 +131,7 @@ func (l Zookeeper1Lock) awaitTurn(ctx context.Context, conn *twin.ZooKeeper,
 		switch twin.Select(ctx, changed, giveUp, ctx.Done()) {
 		case 0: // list again: it may be a waiter that gave up
 		case 1:
-			return Zookeeper1ErrHeld
+			return ErrZookeeper1Held
 		case 2:
 		}
 	}
@@ -148,7 +148,7 @@ func (l Zookeeper1Lock) predecessor(conn *twin.ZooKeeper, node string) (string, 
 	place := slices.Index(queue, path.Base(node))
 	switch place {
 	case -1:
-		return "", Zookeeper1ErrLost // our node is gone
+		return "", ErrZookeeper1Lost // our node is gone
 	case 0:
 		return "", nil
 	}
@@ -176,7 +176,7 @@ func (l Zookeeper1Lock) watchdog(ctx context.Context, conn *twin.ZooKeeper, node
 		err := zookeeper1Check(conn, node) // expiry fires even if this hangs
 		if err == nil {
 			expiry.Reset(twin.Until(ctx, sent.Add(l.TTL/2)))
-		} else if err == Zookeeper1ErrLost {
+		} else if err == ErrZookeeper1Lost {
 			lost()
 			return
 		}
@@ -194,7 +194,7 @@ func zookeeper1Check(conn *twin.ZooKeeper, node string) error {
 	// our name can then belong to another session.
 	_, stat, err := conn.Get(node)
 	if err == nil && stat.EphemeralOwner != conn.SessionID() {
-		return Zookeeper1ErrLost
+		return ErrZookeeper1Lost
 	}
 	return zookeeper1LostIfGone(err)
 }
@@ -208,7 +208,7 @@ func zookeeper1Release(conn *twin.ZooKeeper, node string) error {
 // lostIfGone returns ErrLost if err means that our node no longer exists.
 func zookeeper1LostIfGone(err error) error {
 	if err == zk.ErrNoNode || err == zk.ErrSessionExpired {
-		return Zookeeper1ErrLost
+		return ErrZookeeper1Lost
 	}
 	return err
 }
@@ -224,7 +224,7 @@ func zookeeper1Sleep(ctx context.Context, d time.Duration) bool {
 
 // combine joins two errors. If both report the loss, it keeps the first.
 func zookeeper1Combine(err, next error) error {
-	if errors.Is(err, Zookeeper1ErrLost) && errors.Is(next, Zookeeper1ErrLost) {
+	if errors.Is(err, ErrZookeeper1Lost) && errors.Is(next, ErrZookeeper1Lost) {
 		return err
 	}
 	return errors.Join(err, next)
