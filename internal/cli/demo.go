@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/internal/backend"
 	"github.com/lockstep-sim/lockstep/internal/extras/demo"
-	"github.com/lockstep-sim/lockstep/internal/extras/demo/backend"
 	"github.com/lockstep-sim/lockstep/internal/extras/demo/contest"
 )
 

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/extras/demo/backend"
+	"github.com/lockstep-sim/lockstep/internal/backend"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 

@@ -13,7 +13,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/extras/demo/backend"
+	"github.com/lockstep-sim/lockstep/internal/backend"
 	"github.com/lockstep-sim/lockstep/internal/extras/demo/contest"
 )
 
