@@ -17,11 +17,16 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/suggest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/extras/demo/contest"
 )
 
 // prefix may precede the name of an embedded backend, as in the URLs of lock.Open.
 const prefix = "embedded:"
+
+// Traffic is a number of requests to a backend.
+type Traffic struct {
+	Requests int64 // all of them
+	Renewals int64 // those that renew a lease or a session
+}
 
 // Backend is an open backend.
 type Backend struct {
@@ -33,7 +38,7 @@ type Backend struct {
 	// have. Close closes it. It is not safe for concurrent use.
 	Connect func(context.Context) (lock.Locker, error)
 	// Traffic returns the requests of all clients so far. It is nil unless the server is embedded.
-	Traffic func() contest.Traffic
+	Traffic func() Traffic
 
 	meter   meter
 	closers []func() error

@@ -5,7 +5,6 @@ import (
 	"sync/atomic"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/extras/demo/contest"
 )
 
 // meter counts requests.
@@ -20,8 +19,8 @@ func (m *meter) count(renewal bool) {
 	}
 }
 
-func (m *meter) traffic() contest.Traffic {
-	return contest.Traffic{Requests: m.requests.Load(), Renewals: m.renewals.Load()}
+func (m *meter) traffic() Traffic {
+	return Traffic{Requests: m.requests.Load(), Renewals: m.renewals.Load()}
 }
 
 // countRenewals returns l with its renewals counted, for a lock whose renewal looks

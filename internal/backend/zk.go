@@ -9,7 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
-	"github.com/lockstep-sim/lockstep/internal/extras/demo/contest"
 )
 
 // The bounds of the embedded server's sessions. Those of a real one are 4 s and
@@ -25,7 +24,7 @@ func startZK(_ context.Context, b *Backend, ttl time.Duration) error {
 		return err
 	}
 	b.onClose(server.Close)
-	b.Traffic = func() contest.Traffic { return zkTraffic(server.Requests()) }
+	b.Traffic = func() Traffic { return zkTraffic(server.Requests()) }
 	b.Connect = func(ctx context.Context) (lock.Locker, error) {
 		client, err := zkconn.Dial(ctx, zkconn.Config{Servers: []string{server.Addr()}, SessionTimeout: ttl})
 		if err != nil {
@@ -39,8 +38,8 @@ func startZK(_ context.Context, b *Backend, ttl time.Duration) error {
 
 // zkTraffic sums the server's counts, which leave out pings. The lock confirms its session
 // with Sync, so those count as renewals.
-func zkTraffic(counts map[state.Op]int) contest.Traffic {
-	traffic := contest.Traffic{Renewals: int64(counts[state.OpSync])}
+func zkTraffic(counts map[state.Op]int) Traffic {
+	traffic := Traffic{Renewals: int64(counts[state.OpSync])}
 	for _, n := range counts {
 		traffic.Requests += int64(n)
 	}

@@ -107,7 +107,11 @@ func prepare(ctx context.Context, b *backend.Backend, o Options) (*contest.Conte
 	if b.Warning != nil && o.Warn != nil {
 		o.Warn(b.Warning)
 	}
-	c := contest.New(contest.Config{Duration: o.Duration, NoLock: o.NoLock, Traffic: b.Traffic}, lockers)
+	config := contest.Config{Duration: o.Duration, NoLock: o.NoLock}
+	if b.Traffic != nil {
+		config.Traffic = func() contest.Traffic { return contest.Traffic(b.Traffic()) }
+	}
+	c := contest.New(config, lockers)
 	if o.NoLock {
 		return c, nil
 	}
