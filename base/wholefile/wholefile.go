@@ -27,6 +27,18 @@ func Create(path string, content []byte) error {
 	return err
 }
 
+// CreateNumbered is like [Create] for stem+ext or, if that exists, stem-2+ext and so on. It returns the
+// last path that it tried, even with an error.
+func CreateNumbered(stem, ext string, content []byte) (string, error) {
+	path := stem + ext
+	for n := 2; ; n++ {
+		if err := Create(path, content); !errors.Is(err, fs.ErrExist) {
+			return path, err
+		}
+		path = fmt.Sprintf("%s-%d%s", stem, n, ext)
+	}
+}
+
 // Write creates or replaces a file by renaming a temporary one beside it, so readers see the
 // old content or the new, never a part. It follows a symbolic link, and keeps a replaced
 // file's permissions and owner where the system allows.

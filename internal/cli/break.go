@@ -5,8 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 	"time"
 
@@ -72,6 +70,7 @@ func (a *app) breakCommand() *cobra.Command {
 		Long:              breakLong + classList(i18n.English),
 		Example:           breakExample,
 		Args:              oneSubject,
+		Annotations:       map[string]string{chineseClasses: classList(i18n.Chinese)},
 		ValidArgsFunction: completeKinds(func(string) bool { return true }),
 	}
 	flags := a.addBreakFlags(cmd)
@@ -87,7 +86,7 @@ func (a *app) breakLock(ctx context.Context, name string, flags *breakFlags) err
 	}
 	flags.began = time.Now()
 	find := a.searchBuiltIn
-	if flags.driver.given() {
+	if flags.driver.Given() {
 		find = a.searchDriver
 	}
 	report, err := find(ctx, name, flags)
@@ -199,7 +198,7 @@ func (a *app) saveStory(report *search.Report, result error, flags *breakFlags) 
 		return hint, nil
 	}
 	story := outfile.File{Path: flags.save, Content: f.Narrated(flags.lang)}
-	if flags.driver.given() {
+	if flags.driver.Given() {
 		return saveWithRecording(story, report, flags)
 	}
 	if err := flags.writer.Write(story.Path, story.Content); err != nil {
@@ -227,17 +226,4 @@ func oneSubject(cmd *cobra.Command, args []string) error {
 			"break 需要一种锁（如 redis/plain-delete）、课程 ID 或场景文件，或者 --store 加驱动程序")
 	}
 	return oneScenario(cmd, args)
-}
-
-// completeKinds offers the scenarios, and the kinds of lock that suit a command.
-func completeKinds(suits func(kind string) bool) cobra.CompletionFunc {
-	return func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
-		out, directive := completeScenario(cmd, args, word)
-		for _, name := range slices.Sorted(maps.Keys(script.Kinds)) {
-			if len(args) == 0 && strings.HasPrefix(name, word) && suits(name) {
-				out = append(out, cobra.CompletionWithDesc(name, script.Kinds[name].Summary))
-			}
-		}
-		return out, directive
-	}
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -73,7 +74,7 @@ const (
 func (f *breakFlags) options() search.Options {
 	opts, budget, afterCore := f.opts, driverBudget, driverAfterCore
 	opts.FinishCore, opts.KeepGoing = true, f.strict
-	if !f.driver.given() {
+	if !f.driver.Given() {
 		opts.EachClass, budget, afterCore = true, builtInBudget, builtInAfterCore
 	}
 	switch {
@@ -157,7 +158,7 @@ func (f *breakFlags) setSave(path string) error {
 
 // savedFiles returns the paths that --save writes.
 func (f *breakFlags) savedFiles() []string {
-	if f.driver.given() {
+	if f.driver.Given() {
 		return []string{f.save, recordingOf(f.save)}
 	}
 	return []string{f.save}
@@ -183,4 +184,26 @@ func (f *breakFlags) checkSave(subject string) error {
 		}
 	}
 	return nil
+}
+
+// countUpTo returns a function that reads a flag's value, from 1 to most, into n.
+func countUpTo(most int, n *int) func(string) error {
+	return func(text string) (err error) {
+		if *n, err = strconv.Atoi(text); err != nil || *n < 1 || *n > most {
+			return i18n.Errorf("%q is not a whole number from 1 to %d",
+				"%q 不是 1 到 %d 之间的整数", text, most)
+		}
+		return nil
+	}
+}
+
+// positiveDuration returns a function that reads a flag's value into d.
+func positiveDuration(d *time.Duration) func(string) error {
+	return func(text string) (err error) {
+		if *d, err = time.ParseDuration(text); err != nil || *d <= 0 {
+			return i18n.Errorf("%q is not a positive duration such as 20s or 5m",
+				"%q 不是有效的时长：请写成 20s 或 5m 这样的正数", text)
+		}
+		return nil
+	}
 }

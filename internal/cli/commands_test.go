@@ -25,7 +25,7 @@ func TestCommands_haveGroups(t *testing.T) {
 	root := new(app).root()
 	for _, c := range root.Commands() {
 		if !root.ContainsGroup(c.GroupID) {
-			t.Errorf("%s has no group: add it in addCommands", c.Name())
+			t.Errorf("%s has no group: add it to groups", c.Name())
 		}
 	}
 }

@@ -1,14 +1,13 @@
 package cli
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/extras"
-	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -29,11 +28,11 @@ var completeScenario = firstOnly(completeScenarios)
 // completeScenarios is completeScenario for any number of arguments.
 func completeScenarios(_ *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var out []cobra.Completion
-	for _, id := range slices.Concat(scenarios.List(), incidents.IDs()) {
+	for _, id := range slices.Concat(scenarios.List(), added.Scenarios.Incidents()) {
 		if !strings.HasPrefix(id, word) {
 			continue
 		}
-		if sc, err := extras.Scenario(id); err == nil {
+		if sc, err := builtInScenario(id); err == nil {
 			out = append(out, cobra.CompletionWithDesc(id, sc.Title))
 		}
 	}
@@ -82,4 +81,17 @@ func argument(args []string) (*script.Scenario, bool) {
 	}
 	sc, err := openScenario(args[0])
 	return sc, err == nil
+}
+
+// completeKinds offers the scenarios, and the kinds of lock that suit a command.
+func completeKinds(suits func(kind string) bool) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		out, directive := completeScenario(cmd, args, word)
+		for _, name := range slices.Sorted(maps.Keys(script.Kinds)) {
+			if len(args) == 0 && strings.HasPrefix(name, word) && suits(name) {
+				out = append(out, cobra.CompletionWithDesc(name, script.Kinds[name].Summary))
+			}
+		}
+		return out, directive
+	}
 }

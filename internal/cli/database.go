@@ -24,9 +24,9 @@ const databaseLong = `
 databases that are dropped afterwards. That SQL has all rights of the URL's
 user, so use only files that you trust.`
 
-// withDatabase gives a command the flag --database. It connects before the command runs, and drops the
+// addDatabase gives a command the flag --database. It connects before the command runs, and drops the
 // scratch databases afterwards, even if a signal has ended the command.
-func (a *app) withDatabase(cmd *cobra.Command) *cobra.Command {
+func (a *app) addDatabase(cmd *cobra.Command) {
 	url := cmd.Flags().String("database", "", "run the file's SQL on the server at `URL`")
 	completeFunc(cmd, "database", cobra.NoFileCompletions)
 	cmd.Long += databaseLong
@@ -53,7 +53,6 @@ func (a *app) withDatabase(cmd *cobra.Command) *cobra.Command {
 		cmd.SetContext(realdb.With(ctx, server))
 		return run(cmd, args)
 	}
-	return cmd
 }
 
 // untilHangUp returns a context that ends when the terminal closes, unless the process was started to outlive it.

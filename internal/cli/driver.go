@@ -5,14 +5,42 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/extras/swaplock"
 	"github.com/lockstep-sim/lockstep/sim/driverhost"
 	"github.com/lockstep-sim/lockstep/sim/driverhost/process"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/tui"
 )
+
+// commandDriver implements [Driver] for one command.
+type commandDriver struct {
+	*app
+	*driverFlags
+}
+
+// Run implements [Driver].
+func (d commandDriver) Run(ctx context.Context, name string, r runRequest) (*script.Scenario, []*runner.Result, error) {
+	return d.runOnDriver(ctx, name, driverRequest{runRequest: r, driverFlags: d.driverFlags})
+}
+
+// Play implements [Driver].
+func (d commandDriver) Play(ctx context.Context, name string, r runRequest, opts tui.Options) error {
+	return d.playOnDriver(ctx, name, driverRequest{runRequest: r, driverFlags: d.driverFlags, first: true}, opts)
+}
+
+// splitDriverOutput is [Extras.Message].
+func splitDriverOutput(err error, lang i18n.Lang) (message, output string) {
+	message = i18n.Message(err, lang)
+	if failure, ok := errors.AsType[*driverhost.Failure](err); ok {
+		return strings.Replace(message, failure.Output.En, "", 1), failure.Output.In(lang)
+	}
+	return message, ""
+}
 
 // withDriver calls use with the lock behind the command, and returns when no process of it is
 // left. It must not run [promptly], which would let lockstep exit before that.

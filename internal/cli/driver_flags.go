@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"cmp"
+	"errors"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -8,6 +10,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/shell"
@@ -31,7 +34,7 @@ func addDriver(cmd *cobra.Command) *driverFlags {
 	check, completeSubject := cmd.Args, cmd.ValidArgsFunction
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		own, err := d.split(cmd, args)
-		if err != nil || len(own) == 0 && d.given() {
+		if err != nil || len(own) == 0 && d.Given() {
 			return err
 		}
 		return check(cmd, own)
@@ -42,6 +45,13 @@ func addDriver(cmd *cobra.Command) *driverFlags {
 		}
 		return completeSubject(cmd, args, word)
 	}
+	cmd.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
+		reworded := cmd.Root().FlagErrorFunc()(cmd, err)
+		if _, unknown := errors.AsType[*pflag.NotExistError](err); unknown {
+			return cmp.Or(missingDash(cmd, cmd.Flags().Args()), reworded)
+		}
+		return reworded
+	})
 	return d
 }
 
@@ -60,7 +70,8 @@ func (d *driverFlags) addForSearch(cmd *cobra.Command) {
 	complete(cmd, "store", driverhost.Stores...)
 }
 
-func (d *driverFlags) given() bool { return len(d.command) > 0 }
+// Given implements [Driver].
+func (d *driverFlags) Given() bool { return len(d.command) > 0 }
 
 // subject returns the argument that precedes the command, or "".
 func (d *driverFlags) subject(args []string) string {
@@ -78,7 +89,7 @@ func (d *driverFlags) split(cmd *cobra.Command, args []string) (own []string, er
 		return args, d.checkAbsence(cmd, args)
 	}
 	own, d.command = args[:dash], args[dash:]
-	if !d.given() || d.command[0] == "" {
+	if !d.Given() || d.command[0] == "" {
 		return nil, i18n.Errorf("-- needs the command that starts the driver, such as: -- python3 driver.py",
 			"-- 后面要写驱动程序的启动命令，如：-- python3 driver.py")
 	}
@@ -122,9 +133,6 @@ func (d *driverFlags) checkAbsence(cmd *cobra.Command, args []string) error {
 
 // missingDash reports a program among the arguments of a command that could start it.
 func missingDash(cmd *cobra.Command, args []string) error {
-	if cmd.Flags().Lookup("key") == nil {
-		return nil
-	}
 	for i, arg := range args[:min(2, len(args))] {
 		if (i == 1 || cmd.Flags().Changed("store")) && isProgram(arg) {
 			return i18n.Errorf("to start %q as a driver, put -- before it",
@@ -154,7 +162,7 @@ func (d *driverFlags) name() string {
 
 // suffix returns the end of a shell command that starts the same driver, or "" without one.
 func (d *driverFlags) suffix() string {
-	if !d.given() {
+	if !d.Given() {
 		return ""
 	}
 	var text string

@@ -14,7 +14,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/suggest"
-	"github.com/lockstep-sim/lockstep/sim/driverhost"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -42,10 +41,7 @@ func (a *app) complain(err error) {
 		fmt.Fprintf(a.errOut, "lockstep: %s: %d mistakes\n%v\n", script.Printable(mistakes[0].File), len(mistakes), mistakes)
 		return
 	}
-	message, output := i18n.Message(err, a.lang), ""
-	if failure, ok := errors.AsType[*driverhost.Failure](err); ok {
-		message, output = strings.Replace(message, failure.Output.En, "", 1), failure.Output.In(a.lang)
-	}
+	message, output := added.Message(err, a.lang)
 	if refusal, scenario, found := strings.Cut(message, "\n\n"); found && mistakes != nil {
 		message, output = refusal, "\n\n"+escapeControls(scenario)+"\n"
 	}
@@ -87,7 +83,7 @@ func escapeControls(text string) string {
 // flagError rewords the errors of pflag.
 func flagError(cmd *cobra.Command, err error) error {
 	if e, ok := errors.AsType[*pflag.NotExistError](err); ok {
-		return cmp.Or(missingDash(cmd, cmd.Flags().Args()), unknownFlag(cmd, e))
+		return unknownFlag(cmd, e)
 	}
 	if e, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
 		return i18n.Errorf("--%s needs a value", "--%s 需要一个值", e.GetFlag().Name)

@@ -19,29 +19,29 @@ import (
 const exportLong = `Write a lesson, a scenario of your own or a recorded run as a web page.
 
 The page is one file with all variants and both languages, and needs no network.
---variant, --at and --lang say how it opens. --if and --set add a changed run.
+--variant, --at and --lang say how it opens.{{ --if and --set add a changed run.}}
 
 --format svg draws one moment of one variant, mermaid writes its messages as a
 sequence diagram, and text writes it as plain text. The default is the format
 that matches the extension of -o, or else html.
 
---site DIR writes all lessons, the guide, the glossary and the matrix of faults,
+{{--site DIR writes all lessons, the guide, the glossary and the matrix of faults,
 with an index and a search. Name files or folders of your own to add them.
 
-Without -o, the file is named after the ID or FILE and goes into this folder.
+}}Without -o, the file is named after the ID or FILE and goes into this folder.
 A file that you wrote or edited is replaced only with --force.`
 
 const exportExample = `  lockstep export redis/02
-  lockstep export redis/02 --variant del --at 403ms -o bug.html
-  lockstep export mine.scn --if 'crash A at 1s'
-  lockstep export redis/02 --format svg
-  lockstep export --site public mine.scn`
+  lockstep export redis/02 --variant del --at 403ms -o bug.html{{
+  lockstep export mine.scn --if 'crash A at 1s'}}
+  lockstep export redis/02 --format svg{{
+  lockstep export --site public mine.scn}}`
 
 const forceUsage = "also replace files that you wrote or edited"
 
 type exportFlags struct {
 	momentFlags
-	output, format, site string
+	output, format string
 	*language
 	writer outfile.Writer
 }
@@ -50,7 +50,7 @@ func (a *app) exportCommand() *cobra.Command {
 	f := &exportFlags{}
 	cmd := &cobra.Command{
 		Use:               "export ID|FILE",
-		Short:             "Write a run as a web page or picture, or all lessons as a site",
+		Short:             "Write a run as a web page or picture{{, or all lessons as a site}}",
 		Long:              exportLong,
 		Example:           exportExample,
 		Args:              refuseAddresses,
@@ -61,13 +61,8 @@ func (a *app) exportCommand() *cobra.Command {
 	cmd.Flags().VarP(outputPath{&f.output}, "output", "o", "`FILE` or folder to write to; - is standard output")
 	cmd.Flags().StringVar(&f.format, "format", "", "`FORMAT`: "+strings.Join(exportFormatNames(), ", ")+" (default: by -o)")
 	cmd.Flags().BoolVar(&f.writer.Force, "force", false, forceUsage)
-	cmd.Flags().Var(outputPath{&f.site}, "site", "write the whole site into the folder `DIR`")
-	completeFunc(cmd, "site", cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs))
 	complete(cmd, "format", exportFormatNames()...)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if cmd.Flags().Changed("site") {
-			return a.exportSite(cmd, args, f)
-		}
 		if err := oneScenario(cmd, args); err != nil {
 			return err
 		}

@@ -14,34 +14,53 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
 	"github.com/lockstep-sim/lockstep/internal/web/site"
 	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/outfile"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-func (a *app) exportSite(cmd *cobra.Command, names []string, f *exportFlags) error {
+// addSite gives the command export the flag --site.
+func (a *app) addSite(export *cobra.Command) {
+	var dir string
+	export.Flags().Var(outputPath{path: &dir}, "site", "write the whole site into the folder `DIR`")
+	completeFunc(export, "site", cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs))
+	run := export.RunE
+	export.RunE = func(cmd *cobra.Command, args []string) error {
+		if !cmd.Flags().Changed("site") {
+			return run(cmd, args)
+		}
+		return promptly(cmd.Context(), func() error { return a.exportSite(cmd, args, dir) })
+	}
+}
+
+func (a *app) exportSite(cmd *cobra.Command, names []string, dir string) error {
+	force, err := cmd.Flags().GetBool("force")
+	if err != nil {
+		return err
+	}
 	forOneRun := []string{"variant", "at", "if", "set", "output", "format"}
 	if name := slicex.Find(forOneRun, cmd.Flags().Changed); name != "" {
 		return fmt.Errorf("--%s applies to a single page, not to --site", name)
 	}
-	if err := checkFolder("--site", f.site); err != nil {
+	if err := checkFolder("--site", dir); err != nil {
 		return err
 	}
 	own, err := a.openFiles(cmd.Context(), names)
 	if err != nil {
 		return err
 	}
-	s, err := site.New(site.Config{Own: own, Lang: f.pageLang()})
+	s, err := site.New(site.Config{Own: own, Lang: a.pageLang()})
 	if err != nil {
 		return err
 	}
 	defer garbage.CollectRarely(siteMemory(len(own) > 0))()
-	progress, finish := a.progressLine(i18n.New("Building the site: %d of %d files", "正在生成站点：%d/%d 个文件").In(f.lang))
-	err = s.Write(cmd.Context(), f.site, f.writer, progress)
+	progress, finish := a.progressLine(i18n.New("Building the site: %d of %d files", "正在生成站点：%d/%d 个文件").In(a.lang))
+	err = s.Write(cmd.Context(), dir, outfile.Writer{Force: force}, progress)
 	finish()
 	if err != nil {
 		return err
 	}
 	wrote := i18n.New("Wrote %d files. Open %s in a browser.\n", "已写入 %d 个文件。请用浏览器打开 %s。\n")
-	return a.printf(wrote.In(f.lang), len(s.Paths()), script.Printable(filepath.Join(f.site, site.Index)))
+	return a.printf(wrote.In(a.lang), len(s.Paths()), script.Printable(filepath.Join(dir, site.Index)))
 }
 
 // siteMemory returns the bytes with which a site's workers need not collect garbage often.

@@ -3,9 +3,7 @@ package cli
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -87,28 +85,6 @@ func (s settings) add(arg string) error {
 	}
 	s[name] = moment.Compact(value)
 	return nil
-}
-
-// countUpTo returns a function that reads a flag's value, from 1 to most, into n.
-func countUpTo(most int, n *int) func(string) error {
-	return func(text string) (err error) {
-		if *n, err = strconv.Atoi(text); err != nil || *n < 1 || *n > most {
-			return i18n.Errorf("%q is not a whole number from 1 to %d",
-				"%q 不是 1 到 %d 之间的整数", text, most)
-		}
-		return nil
-	}
-}
-
-// positiveDuration returns a function that reads a flag's value into d.
-func positiveDuration(d *time.Duration) func(string) error {
-	return func(text string) (err error) {
-		if *d, err = time.ParseDuration(text); err != nil || *d <= 0 {
-			return i18n.Errorf("%q is not a positive duration such as 20s or 5m",
-				"%q 不是有效的时长：请写成 20s 或 5m 这样的正数", text)
-		}
-		return nil
-	}
 }
 
 // complete offers fixed values for a flag. A description may follow each after a tab.

@@ -9,8 +9,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/extras"
-	"github.com/lockstep-sim/lockstep/internal/extras/matrix"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
@@ -18,39 +16,32 @@ import (
 const guideLong = `Print the guide to choosing a lock, followed by the interview questions.
 The answers point to lessons where you can watch each case run.
 
-Each question has an ID beside it, such as q-payment. With one or more IDs, or
-with a question in your own words, print only those answers.`
+Each question has an ID beside it, such as q-payment. With one or more IDs,{{ or}}
+{{with a question in your own words, }}print only those answers.`
 
 const guideExample = `  lockstep guide
   lockstep guide q-redlock
-  lockstep guide q-payment q-ttl
+  lockstep guide q-payment q-ttl{{
   lockstep guide how does the watchdog work
-  lockstep guide --matrix`
+  lockstep guide --matrix}}`
 
 func (a *app) guideCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:               "guide [ID...|WORDS...]",
+		Use:               "guide [ID...{{|WORDS...}}]",
 		Short:             "Find the right lock for your case, or an interview answer",
 		Long:              guideLong,
 		Example:           guideExample,
 		ValidArgsFunction: cobra.NoFileCompletions,
 	}
-	wantMatrix := cmd.Flags().Bool("matrix", false, "print only the table of which fault breaks which lock")
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
-		switch {
-		case *wantMatrix && len(args) > 0:
-			return fmt.Errorf("--matrix takes no argument: %q", args[0])
-		case *wantMatrix:
-			return a.printf("%s", matrix.Plain(a.lang))
-		case len(args) > 0:
+		if len(args) > 0 {
 			return a.printGuidePages(strings.Join(args, " "))
 		}
 		page, err := lessons.GuidePage(a.lang)
 		if err != nil {
 			return err
 		}
-		return a.printf("%s\n\n## %s\n\n- %s → lockstep guide --matrix\n",
-			page, matrix.Title.In(a.lang), matrix.Invitation.In(a.lang))
+		return a.printf("%s\n", page)
 	}
 	return cmd
 }
@@ -58,7 +49,7 @@ func (a *app) guideCommand() *cobra.Command {
 // printGuidePages prints the pages of the guide or the interview questions that were asked for, with the
 // commands that lead on. It prints nothing if one of them is unknown.
 func (a *app) printGuidePages(typed string) error {
-	pages := extras.Content(nil).Guide(a.answerLang(typed))
+	pages := builtIn().Guide(a.answerLang(typed))
 	ids := slicex.Map(pages, func(q catalog.Question) string { return q.ID })
 	var texts []string
 	for _, request := range guideRequests(typed, ids) {

@@ -64,3 +64,10 @@ func plainSwitches(cmd *cobra.Command) {
 		}
 	})
 }
+
+// fitHelp applies [forThisProgram] to a command's help.
+func fitHelp(cmd *cobra.Command) {
+	for _, text := range []*string{&cmd.Use, &cmd.Short, &cmd.Long, &cmd.Example} {
+		*text = forThisProgram(*text)
+	}
+}

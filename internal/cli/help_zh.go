@@ -8,12 +8,14 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/yamlfile"
 )
 
 //go:embed help_zh.yaml
 var chineseHelpFile []byte
+
+// chineseClasses is the annotation whose value replaces {classes} in a command's Chinese help.
+const chineseClasses = "classes in Chinese"
 
 // chineseHelp is the content of help_zh.yaml.
 type chineseHelp struct {
@@ -36,10 +38,11 @@ func translateHelp(cmd *cobra.Command) error {
 	if own.Long == "" {
 		return nil
 	}
-	cmd.Long = strings.ReplaceAll(own.Long, "{classes}", classList(i18n.Chinese))
+	cmd.Long = strings.ReplaceAll(own.Long, "{classes}", cmd.Annotations[chineseClasses])
 	cmd.Example = cmp.Or(own.Example, cmd.Example)
+	fitHelp(cmd)
 	for _, sub := range cmd.Commands() {
-		sub.Short = cmp.Or(zh.Commands[sub.Name()].Short, sub.Short)
+		sub.Short = forThisProgram(cmp.Or(zh.Commands[sub.Name()].Short, sub.Short))
 	}
 	for _, group := range cmd.Groups() {
 		group.Title = cmp.Or(zh.Groups[group.ID], group.Title)

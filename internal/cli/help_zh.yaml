@@ -1,4 +1,5 @@
 # The Chinese help. Every command has a short text; lockstep itself, break and the commands for learning have a long one.
+# A program without the extras leaves out each {{part}}.
 
 template:
   "Usage:": 用法：
@@ -63,19 +64,19 @@ commands:
       在终端里单步查看一课，或自己写的场景。
 
       只要没有歧义，ID 写开头就行。场景文件每次保存都会自动重新运行。
-      也能打开运行记录（.json），比如 breaktest 包保存的文件。
+      也能打开运行记录（.json）{{，比如 breaktest 包保存的文件}}。
 
-      --if 注入故障，写法和场景文件一样；--set 修改参数。
-      --at 跳到截至某个时间的最后一步，102ms#2 表示 102ms 时的第二步。
-      在界面里按 y，可以复制打开当前画面的命令。
+      {{--if 注入故障，写法和场景文件一样；--set 修改参数。
+      }}--at 跳到截至某个时间的最后一步，102ms#2 表示 102ms 时的第二步。{{
+      在界面里按 y，可以复制打开当前画面的命令。}}
 
       --variant 还能直接进入某个环节：move 是复现问题，mend 是选改法，
       rematch 是验证修复。
 
-      --plain 把整课输出成纯文本，包括代码、各种改法和结果，适合读屏软件和管道。
+      --plain 把整课输出成纯文本，包括代码、各种改法和结果，适合读屏软件和管道。{{
 
       加上 -- COMMAND，就和 lockstep run 一样，通过驱动用你自己的锁跑一个方案，
-      再打开运行记录。
+      再打开运行记录。}}
 
       --database 把文件里的 SQL 放到真实的 PostgreSQL 或 MySQL 上执行，用的是临时
       数据库，结束后删除。这些 SQL 拥有 URL 中用户的全部权限，请只运行可信的文件。
@@ -134,8 +135,8 @@ commands:
         5 min   slide 我们哪里用到了锁？
           - 给听众看的要点
           > 给讲者看的备注
-        9 min   redis/02 move
-        6 min   incidents/check-before-lock
+        9 min   redis/02 move{{
+        6 min   incidents/check-before-lock}}
         6 min   our files/double payment.scn
         8 min   exercise redis/06, redis/07
         3 min   quiz
@@ -174,19 +175,19 @@ commands:
     long: |-
       输出选型指南和全部面试题，每个答案都附有对应的演示。
       每道题旁边都标着 ID，比如 q-payment。
-      后面跟上一个或多个 ID，或者直接写问题，就只输出对应的答案。
+      后面跟上一个或多个 ID，{{或者直接写问题，}}就只输出对应的答案。
     example: |2-
         lockstep guide
         lockstep guide q-redlock
-        lockstep guide q-payment q-ttl
+        lockstep guide q-payment q-ttl{{
         lockstep guide 分布式锁怎么优化
-        lockstep guide --matrix
+        lockstep guide --matrix}}
   glossary:
     short: 查术语
     long: 输出术语表，或只解释 TERM 这一个术语。
     example: |2-
-        lockstep glossary
-        lockstep glossary 羊群效应
+        lockstep glossary{{
+        lockstep glossary 羊群效应}}
   search:
     short: 搜索课程、术语和面试题
     long: |-
@@ -198,7 +199,7 @@ commands:
   show: {short: 输出某一课的场景文件，或某种锁的源码}
   run: {short: 运行场景，输出每一步}
   verify: {short: 回放场景，检查是否符合预期}
-  export: {short: 导出网页、图片或整个课程站点}
+  export: {short: "导出网页、图片{{或整个课程站点}}"}
   break:
     short: 自动查找能让锁失效的场景
     long: |-

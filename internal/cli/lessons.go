@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -35,7 +34,7 @@ func (a *app) lessonsCommand() *cobra.Command {
 }
 
 func (a *app) listLessons(lang i18n.Lang) error {
-	chapters := extras.Content(nil).Chapters(lang)
+	chapters := builtIn().Chapters(lang)
 	width := 0
 	for _, c := range chapters {
 		for _, l := range c.Lessons {
@@ -89,7 +88,7 @@ type (
 
 func (a *app) encodeLessons(lang i18n.Lang) error {
 	list := lessonList{Version: lessonsVersion, Lang: lang, Chapters: []chapterInfo{}}
-	for _, c := range extras.Content(nil).Chapters(lang) {
+	for _, c := range builtIn().Chapters(lang) {
 		chapter := chapterInfo{Title: c.Title, Lessons: []lessonInfo{}}
 		for _, l := range c.Lessons {
 			info := lessonInfo{ID: l.ID, Title: l.Title, Question: l.Question, Variants: []variantInfo{}}

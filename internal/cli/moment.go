@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/extras/whatif"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline/moment"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -26,15 +25,18 @@ type momentFlags struct {
 	puzzleLang  i18n.Lang // of an incident's puzzle; empty for English
 }
 
-// add gives a command the flags --variant, --at, --if and --set.
+// add gives a command the flags --variant, --at and, with the extras, --if and --set.
 func (m *momentFlags) add(cmd *cobra.Command) {
 	m.set = settings{}
 	cmd.Flags().StringVar(&m.variant, "variant", "", "`NAME` of the variant to begin with (default: the first)")
 	cmd.Flags().StringVar(&m.at, "at", "", "`MOMENT` to go to: a time such as 102ms, or a mark")
-	cmd.Flags().StringArrayVar(&m.faults, "if", nil, "add a `FAULT`, such as 'crash A at 1s' (repeatable)")
-	cmd.Flags().Func("set", "change a parameter: `NAME=VALUE` (repeatable)", m.set.add)
 	completeFunc(cmd, "variant", completeVariant)
 	completeFunc(cmd, "at", completeMark)
+	if !hasExtras {
+		return
+	}
+	cmd.Flags().StringArrayVar(&m.faults, "if", nil, "add a `FAULT`, such as 'crash A at 1s' (repeatable)")
+	cmd.Flags().Func("set", "change a parameter: `NAME=VALUE` (repeatable)", m.set.add)
 	completeFunc(cmd, "if", cobra.NoFileCompletions)
 	completeFunc(cmd, "set", completeSetting)
 }
@@ -57,7 +59,7 @@ func (m *momentFlags) setup(sc *script.Scenario) (catalog.Setup, error) {
 	if err := (runner.Settings{Scenario: sc, Variant: variant, Params: m.set}).CheckFlags(); err != nil {
 		return s, err
 	}
-	if _, err := whatif.New(sc, variant, s.Change); err != nil {
+	if err := added.WhatIf.Check(sc, variant, s.Change); err != nil {
 		return s, err
 	}
 	return s, m.checkAtIn(sc, variant, !s.Change.IsZero())

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/extras/whatif"
+	"github.com/lockstep-sim/lockstep/base/wholefile"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -23,10 +23,10 @@ var starters embed.FS
 const newLong = `Write a small scenario with comments, ready to play and to edit.
 
 An existing file is never overwritten. Without a FILE, the name is mine.scn,
-with a number added if that exists. A missing .scn is added to FILE.
+with a number added if that exists. A missing .scn is added to FILE.{{
 
 To replay a bug with your own SQL, start from a built-in incident instead:
-"lockstep search incidents" lists them, and docs/incidents.md has the steps.`
+"lockstep search incidents" lists them, and docs/incidents.md has the steps.}}`
 
 var newWritten = i18n.New(
 	"Wrote %s. Open it, then edit and save it to see the new run:\n\n  %s\n",
@@ -52,7 +52,10 @@ func (a *app) newCommand() *cobra.Command {
 		}
 		play := catalog.Command(catalog.Setup{Lesson: path}, "")
 		written := fmt.Sprintf(newWritten.In(a.lang), script.Printable(path), play)
-		return a.printf("%s%s", written, newIncident.In(a.lang))
+		if hasExtras {
+			written += newIncident.In(a.lang)
+		}
+		return a.printf("%s", written)
 	}
 	return cmd
 }
@@ -68,13 +71,19 @@ func writeStarter(args []string, lang i18n.Lang) (string, error) {
 		path = args[0]
 	}
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		return whatif.Create(filepath.Join(path, "mine"), text)
+		if path, err = wholefile.CreateNumbered(filepath.Join(path, "mine"), scenarios.Ext, text); err != nil {
+			return "", script.FileError(path, err)
+		}
+		return path, nil
 	}
 	if !scenarios.HasExt(path) {
 		path += scenarios.Ext
 	}
-	if err = whatif.WriteNew(path, text); errors.Is(err, fs.ErrExist) {
-		err = fmt.Errorf("%s exists already: choose another name", script.Printable(path))
+	switch err := wholefile.Create(path, text); {
+	case errors.Is(err, fs.ErrExist):
+		return "", fmt.Errorf("%s exists already: choose another name", script.Printable(path))
+	case err != nil:
+		return "", script.FileError(path, err)
 	}
-	return path, err
+	return path, nil
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
-	"github.com/lockstep-sim/lockstep/internal/extras/whatif"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -61,8 +60,8 @@ func (m *momentFlags) checkVariant(sc *script.Scenario, phases []string) error {
 // phaseSubject returns a lesson that opens at the phase which --variant names.
 func phaseSubject(src runpage.Source, lib *library.Library, m *momentFlags, asked string) (*subject, error) {
 	if m.at != "" || !m.change().IsZero() {
-		return nil, fmt.Errorf("%q is a part of the lesson's route: --at, --if and --set need a variant, such as %s",
-			m.variant, src.Scenario.Variants[0].Name.Text)
+		return nil, fmt.Errorf("%q is a part of the lesson's route: %s a variant, such as %s",
+			m.variant, forThisProgram("--at{{, --if and --set}} need"), src.Scenario.Variants[0].Name.Text)
 	}
 	setup := catalog.Setup{Lesson: src.ID, Variant: m.variant}
 	return &subject{Source: src, setup: setup, lib: lib, isPhase: true, asked: asked}, nil
@@ -92,7 +91,7 @@ func (a *app) printRoundRun(ctx context.Context, lesson string, r runRequest) er
 	if err != nil {
 		return err
 	}
-	return transcript.WriteAll(a.out, results, transcript.Options{Lang: r.lang, At: m.at})
+	return transcript.WriteAll(a.out, results, textOptions(r.lang, m.at))
 }
 
 // findDuelRun returns a lesson that opens at the duel's run which --variant names, with any change.
@@ -104,7 +103,7 @@ func findDuelRun(name string, m *momentFlags) (*subject, error) {
 	}
 	src, lib := sourceOf(name, sc)
 	setup := catalog.Setup{Lesson: sc.ID, Variant: m.variant, Change: m.change()}
-	if _, err := whatif.NewLab(lib).Experiment(context.Background(), setup); err != nil {
+	if err := added.WhatIf.CheckRound(context.Background(), lib, setup); err != nil {
 		return nil, err
 	}
 	return &subject{Source: src, setup: setup, rounds: lib}, nil

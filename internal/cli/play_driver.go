@@ -15,12 +15,11 @@ import (
 )
 
 // playOnDriver runs one variant on a driver, ends the driver, and opens the run as a recording.
-func (a *app) playOnDriver(ctx context.Context, name string, r runRequest, opts tui.Options) error {
+func (a *app) playOnDriver(ctx context.Context, name string, r driverRequest, opts tui.Options) error {
 	if !a.terminal() {
 		return i18n.Errorf("the player needs a terminal: --plain, before --, tells the same as text",
 			"播放器需要终端：在 -- 前面加上 --plain，可以输出纯文本")
 	}
-	r.first = true
 	sc, results, err := a.runOnDriver(ctx, name, r)
 	if err != nil {
 		return err

@@ -2,13 +2,34 @@ package cli
 
 import (
 	"fmt"
+	"io"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
+	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/internal/extras/reallib"
+	"github.com/lockstep-sim/lockstep/internal/web/runpage"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
+
+// realSubject is [ExtraScenarios.Recorded].
+func realSubject(name string, m *momentFlags) (*subject, error) {
+	s := reallib.Find(name)
+	if s == nil {
+		return nil, nil
+	}
+	r, err := realRun(s, m)
+	if err != nil {
+		return nil, err
+	}
+	return &subject{
+		Source: runpage.Source{Library: extras.Content(nil), ID: s.ID},
+		setup:  catalog.Setup{Lesson: s.ID, Variant: r.Variant},
+		write:  func(w io.Writer, lang i18n.Lang) error { return writeReal(w, s, m, lang) },
+	}, nil
+}
 
 // realRun checks the flags against the shipped runs of a real library, and returns the one they name.
 func realRun(s *reallib.Story, m *momentFlags) (*runner.Result, error) {
@@ -23,7 +44,7 @@ func realRun(s *reallib.Story, m *momentFlags) (*runner.Result, error) {
 }
 
 // writeReal writes one variant or all of them, with their narration.
-func (a *app) writeReal(s *reallib.Story, m *momentFlags, lang i18n.Lang) error {
+func writeReal(w io.Writer, s *reallib.Story, m *momentFlags, lang i18n.Lang) error {
 	first, err := realRun(s, m)
 	if err != nil {
 		return err
@@ -46,9 +67,9 @@ func (a *app) writeReal(s *reallib.Story, m *momentFlags, lang i18n.Lang) error 
 			})
 		}
 	}
-	if err := a.printf("# %s\n\n%s\n\n%s\n\n%s\n\n%s\n\n", s.Title().In(lang), s.Origin().In(lang),
+	if _, err := fmt.Fprintf(w, "# %s\n\n%s\n\n%s\n\n%s\n\n%s\n\n", s.Title().In(lang), s.Origin().In(lang),
 		s.Question.In(lang), s.Intro.In(lang), s.Summary.In(lang)); err != nil {
 		return err
 	}
-	return transcript.WriteAll(a.out, runs, transcript.Options{Lang: lang, At: m.at})
+	return transcript.WriteAll(w, runs, transcript.Options{Lang: lang, At: m.at})
 }

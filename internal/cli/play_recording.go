@@ -8,7 +8,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
-	"github.com/lockstep-sim/lockstep/internal/extras/whatif"
 	"github.com/lockstep-sim/lockstep/sim/recording"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -19,7 +18,7 @@ func isRecording(name string) bool { return strings.EqualFold(filepath.Ext(name)
 // openRecording reads a recorded run. The variant must be empty or the recorded one.
 func openRecording(path string, m *momentFlags) (*recording.Stored, error) {
 	if !m.change().IsZero() {
-		return nil, whatif.ErrRecorded
+		return nil, added.WhatIf.ErrRecorded
 	}
 	r, err := recording.ReadFile(path)
 	if err != nil {
@@ -40,5 +39,5 @@ func (a *app) writeRecording(s *subject, m *momentFlags, lang i18n.Lang) error {
 		Variants: []script.Variant{{Name: script.Word{Text: h.Variant}, Verdict: script.NoVerdict}},
 	}
 	result := &runner.Result{Scenario: sc, Variant: h.Variant, Trace: r.Trace}
-	return transcript.Write(a.out, result, transcript.Options{Lang: lang, At: m.at})
+	return transcript.Write(a.out, result, textOptions(lang, m.at))
 }

@@ -8,8 +8,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/extras"
-	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -42,28 +40,58 @@ var withoutTerminal = i18n.New(`The lessons need a terminal. Without one:
 `)
 
 func init() {
-	cobra.EnableCommandSorting = false // the help keeps the order of addCommands
+	cobra.EnableCommandSorting = false // the help keeps the order of groups
 	cobra.MousetrapHelpText = ""       // on Windows, a double click opens the lessons
 }
 
-// addCommands adds all commands, grouped by what people come for.
+// groups orders all commands, with those of the extras, by what people come for.
+var groups = []struct {
+	title    string
+	commands []string
+}{
+	{"Learn", []string{"lessons", "play", "web", "practice", "training", "interview", "guide", "glossary", "search"}},
+	{"Write scenarios", []string{"new", "show", "run", "verify", "export"}},
+	{"Test a lock", []string{"break", "vet"}},
+	{"Real servers", []string{"demo", "locks"}},
+	{"Other", []string{"version", "completion", "help"}},
+}
+
+// takeDatabase names the commands that have the flag --database.
+var takeDatabase = []string{"play", "run", "verify", "export", "break"}
+
+// addCommands adds the commands that this program has. It panics if one of them is in no group.
 func (a *app) addCommands(root *cobra.Command) {
-	group := func(title string, commands ...*cobra.Command) {
-		root.AddGroup(&cobra.Group{ID: title, Title: title + ":"})
+	byName := map[string]*cobra.Command{}
+	add := func(commands ...*cobra.Command) {
 		for _, c := range commands {
-			c.GroupID = title
+			byName[c.Name()] = c
+		}
+	}
+	add(a.lessonsCommand(), a.playCommand(), a.trainingCommand(), a.interviewCommand(), a.guideCommand(),
+		a.glossaryCommand(), a.newCommand(), a.showCommand(), a.runCommand(), a.verifyCommand(), a.exportCommand(),
+		a.locksCommand(), a.versionCommand(), a.completionCommand(), helpCommand())
+	add(added.Commands(a, byName)...)
+	for _, group := range groups {
+		for _, name := range group.commands {
+			c := byName[name]
+			if c == nil {
+				continue
+			}
+			if !root.ContainsGroup(group.title) {
+				root.AddGroup(&cobra.Group{ID: group.title, Title: group.title + ":"})
+			}
+			if slices.Contains(takeDatabase, name) {
+				a.addDatabase(c)
+			}
+			c.GroupID = group.title
+			fitHelp(c)
 			root.AddCommand(c)
 		}
 	}
-	help := helpCommand()
-	group("Learn", a.lessonsCommand(), a.withDatabase(a.playCommand()), a.webCommand(), a.practiceCommand(), a.trainingCommand(),
-		a.interviewCommand(), a.guideCommand(), a.glossaryCommand(), a.searchCommand())
-	group("Write scenarios", a.newCommand(), a.showCommand(), a.withDatabase(a.runCommand()),
-		a.withDatabase(a.verifyCommand()), a.withDatabase(a.exportCommand()))
-	group("Test a lock", a.withDatabase(a.breakCommand()), a.vetCommand())
-	group("Real servers", a.demoCommand(), a.locksCommand())
-	group("Other", a.versionCommand(), a.completionCommand(), help)
-	root.SetHelpCommand(help)
+	if len(root.Commands()) < len(byName) {
+		panic("a command is missing from groups")
+	}
+	root.SetHelpCommand(byName["help"])
 }
 
 func (a *app) root() *cobra.Command {
@@ -86,11 +114,9 @@ func (a *app) root() *cobra.Command {
 		opts := a.screenOptions(screen)
 		switch {
 		case len(args) == 0 && m.given():
-			return errors.New("--variant, --at, --if and --set need a lesson or a file")
+			return errors.New(forThisProgram("--variant, --at{{, --if and --set}} need a lesson or a file"))
 		case plain && len(args) == 1:
-			return a.printLesson(cmd.Context(), args[0], runRequest{
-				driverFlags: &driverFlags{}, moment: &m, lang: a.lang,
-			})
+			return a.printLesson(cmd.Context(), args[0], runRequest{moment: &m, lang: a.lang})
 		case plain:
 			return a.listLessons(a.lang)
 		case len(args) == 1:
@@ -98,7 +124,7 @@ func (a *app) root() *cobra.Command {
 		case !a.terminal():
 			return a.printf("%s", withoutTerminal.In(a.lang))
 		}
-		return a.showSession(cmd.Context(), runpage.Source{Library: extras.Content(nil)}, opts)
+		return a.showSession(cmd.Context(), runpage.Source{Library: builtIn()}, opts)
 	}
 	cmd.ValidArgsFunction = func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if !plain && word == "" {
@@ -129,6 +155,9 @@ func rootArgs(cmd *cobra.Command, args []string, plain bool) error {
 // namesScenario reports whether a word is meant as a scenario, even a missing one. No
 // command's name contains a slash or begins an ID.
 func namesScenario(word string) bool {
-	return scenarios.IsFile(word) || strings.Contains(word, "/") || library.IsCourseNumber(word) || incidents.Meant(word) ||
+	if id, err := added.Scenarios.Resolve(word); id != "" || err != nil {
+		return true
+	}
+	return scenarios.IsFile(word) || strings.Contains(word, "/") || library.IsCourseNumber(word) ||
 		slices.ContainsFunc(scenarios.List(), func(id string) bool { return strings.HasPrefix(id, word) })
 }

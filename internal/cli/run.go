@@ -13,8 +13,6 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
-	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
-	"github.com/lockstep-sim/lockstep/internal/extras/whatif"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -26,30 +24,46 @@ const runLong = `Run a scenario and print what happens, step by step.
 --brief prints only changes of owner and belief, along with faults, writes
 and violations. --at stops at a moment and prints the owners and beliefs there.
 
---if adds a fault, written as in a scenario file. --set changes a built-in
+{{--if adds a fault, written as in a scenario file. --set changes a built-in
 parameter or one of the scenario's. After either change, unmet expectations do
 not count as failures. The exit status is still 1 if an invariant breaks that
 the variant expects to hold.
 
---lang adds a lesson's narration between the steps of an unchanged run.
-Without it, the steps are printed in your locale's language.
+}}--lang adds a lesson's narration between the steps of an unchanged run.
+Without it, the steps are printed in your locale's language.{{
 
 With -- COMMAND, the clients and faults run on the lock behind a driver: a small
 program around a real library, as in docs/drivers.md. Narration and expectations
-describe the replaced lock and are left out, unless the file has kind=own.`
+describe the replaced lock and are left out, unless the file has kind=own.}}`
 
 const runExample = `  lockstep run redis/02 --brief
   lockstep run redis/02 --variant del --at 403ms --lang zh
-  lockstep run redis/02 --set work=100ms --if 'pause A at 50ms for 1s'
-  lockstep run mine.scn --format json
-  lockstep run redis/05 --brief -- python3 driver.py`
+{{  lockstep run redis/02 --set work=100ms --if 'pause A at 50ms for 1s'
+}}  lockstep run mine.scn --format json{{
+  lockstep run redis/05 --brief -- python3 driver.py}}`
+
+// runRequest asks for a scenario's runs.
+type runRequest struct {
+	driver Driver // nil if the command takes none
+	moment *momentFlags
+	lang   i18n.Lang
+	seed   uint64
+}
+
+// onDriver reports whether the runs are those of a driver's lock.
+func (r runRequest) onDriver() bool { return r.driver != nil && r.driver.Given() }
+
+// textOptions returns the options of a transcript that ends at a moment, or with its run if at is empty.
+func textOptions(lang i18n.Lang, at string) transcript.Options {
+	return transcript.Options{Lang: lang, At: at, Translate: added.Scenarios.Translate}
+}
 
 func (a *app) runCommand() *cobra.Command {
 	var m momentFlags
 	var seed uint64
 	var brief bool
 	cmd := &cobra.Command{
-		Use:               "run ID|FILE [flags] [-- COMMAND...]",
+		Use:               "run ID|FILE [flags]{{ [-- COMMAND...]}}",
 		Short:             "Run a scenario and print what happens",
 		Long:              runLong,
 		Example:           runExample,
@@ -62,18 +76,19 @@ func (a *app) runCommand() *cobra.Command {
 	cmd.Flags().Uint64Var(&seed, "seed", 0, "seed the run's random choices with `NUMBER`")
 	format := addFormat(cmd)
 	completeFunc(cmd, "seed", cobra.NoFileCompletions)
-	d := addDriver(cmd)
+	d := added.AddDriver(a, cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if *format == formatJSON && (brief || m.at != "") {
 			return errors.New("--brief and --at shorten the text; --format json always has the whole run")
 		}
-		r := runRequest{driverFlags: d, moment: &m, lang: a.lang, seed: seed}
+		r := runRequest{driver: d, moment: &m, lang: a.lang, seed: seed}
 		return a.printRuns(cmd.Context(), args[0], r, func(sc *script.Scenario, results []*runner.Result) (err error) {
 			if *format == formatJSON {
 				return transcript.WriteJSON(a.out, sc, results)
 			}
-			opts := transcript.Options{Lang: a.lang, Brief: brief, At: m.at}
-			if a.langGiven && !d.given() {
+			opts := textOptions(a.lang, m.at)
+			opts.Brief = brief
+			if a.langGiven && !r.onDriver() {
 				if opts.Lesson, err = lessonOf(sc, opts.Lang); err != nil {
 					return err
 				}
@@ -89,8 +104,8 @@ func (a *app) runCommand() *cobra.Command {
 func (a *app) printRuns(
 	ctx context.Context, name string, r runRequest, write func(*script.Scenario, []*runner.Result) error,
 ) error {
-	if r.given() {
-		sc, results, err := a.runOnDriver(ctx, name, r)
+	if r.onDriver() {
+		sc, results, err := r.driver.Run(ctx, name, r)
 		if err != nil {
 			return err
 		}
@@ -123,7 +138,7 @@ func (a *app) runVariants(ctx context.Context, sc *script.Scenario, m *momentFla
 	if _, err := m.setup(sc); err != nil {
 		return nil, err
 	}
-	if err := incidents.CheckServer(ctx, sc.ID); err != nil {
+	if err := added.Scenarios.CheckServer(ctx, sc.ID); err != nil {
 		return nil, err
 	}
 	a.noteParams(ctx, sc, m.variant, m)
@@ -148,19 +163,11 @@ func (a *app) runVariants(ctx context.Context, sc *script.Scenario, m *momentFla
 func (a *app) runVariant(
 	ctx context.Context, sc *script.Scenario, m *momentFlags, variant string, seed uint64,
 ) (*runner.Result, error) {
-	if err := (runner.Settings{Scenario: sc, Variant: variant, Params: m.set}).CheckFlags(); err != nil {
+	s := runner.Settings{Scenario: sc, Variant: variant, Params: m.set, Seed: seed}
+	if err := s.CheckFlags(); err != nil {
 		return nil, err
 	}
-	x, err := whatif.Open(ctx, sc, variant, m.change())
-	if err != nil {
-		return nil, err
-	}
-	if notice := x.Notice(); !notice.IsZero() {
-		a.notice("variant " + cmp.Or(variant, sc.Variants[0].Name.Text) + ": " + notice.En)
-	} else if len(m.faults) == 0 { // then every fault of the file has to reach its place
-		return runner.Settings{Scenario: sc, Variant: variant, Params: m.set, Seed: seed}.RunStrict(ctx)
-	}
-	return x.WithSeed(seed).Run(ctx)
+	return added.WhatIf.Run(ctx, s, m.change(), a.notice)
 }
 
 // noteParams prints the likely mistakes in a file, and each notice about a variant's parameters
@@ -172,7 +179,7 @@ func (a *app) noteParams(ctx context.Context, sc *script.Scenario, variant strin
 			continue
 		}
 		params := m.set
-		if x, err := whatif.Open(ctx, sc, v.Name.Text, catalog.Change{Set: m.change().Set}); err == nil && !x.Notice().IsZero() {
+		if added.WhatIf.SwapsLock(ctx, sc, v.Name.Text, catalog.Change{Set: m.change().Set}) {
 			params = nil // the production lock runs instead, and does not ignore them
 		}
 		notices = append(notices, runner.Doubts(sc, v.Name.Text, params)...)

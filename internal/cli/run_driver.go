@@ -19,18 +19,16 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// runRequest asks for a scenario's runs, on a driver if its flags give one.
-type runRequest struct {
+// driverRequest asks for a scenario's runs on a driver.
+type driverRequest struct {
+	runRequest
 	*driverFlags
-	moment *momentFlags
-	lang   i18n.Lang
-	seed   uint64
-	first  bool // one run is enough
+	first bool // one run is enough
 }
 
 // runOnDriver returns at least one run, prints its notices, and leaves no process behind.
 func (a *app) runOnDriver(
-	ctx context.Context, name string, r runRequest,
+	ctx context.Context, name string, r driverRequest,
 ) (sc *script.Scenario, results []*runner.Result, err error) {
 	if sc, err = openForDriver(name); err != nil {
 		return nil, nil, err
@@ -77,7 +75,7 @@ func (a *app) runOnDriver(
 
 // runAll leaves out the swapped variants that the driver cannot perform. If that leaves none, the
 // error is the first one's.
-func (r runRequest) runAll(
+func (r driverRequest) runAll(
 	ctx context.Context, variants []swaplock.Variant, own *ownlock.Lock,
 ) (results []*runner.Result, remarks []string, err error) {
 	var refused error
@@ -123,7 +121,7 @@ func errorAnswers(t *trace.Trace) (remarks []string) {
 }
 
 // check finds mistakes in --if and --at before a driver starts. A mark of a replaced lock becomes its time.
-func (r runRequest) check(sc *script.Scenario, v *swaplock.Variant) error {
+func (r driverRequest) check(sc *script.Scenario, v *swaplock.Variant) error {
 	if err := r.moment.checkAtIn(sc, v.Original, v.Replaced != nil || !r.moment.change().IsZero()); err != nil {
 		return err
 	}
@@ -132,7 +130,7 @@ func (r runRequest) check(sc *script.Scenario, v *swaplock.Variant) error {
 }
 
 // experiment returns the variant with the added faults. A nil lock only checks them.
-func (r runRequest) experiment(v *swaplock.Variant, own *ownlock.Lock) (*whatif.Experiment, error) {
+func (r driverRequest) experiment(v *swaplock.Variant, own *ownlock.Lock) (*whatif.Experiment, error) {
 	s := v.Settings
 	s.Seed, s.Lock, s.NoSource = r.seed, own, true
 	if own == nil {
@@ -143,7 +141,7 @@ func (r runRequest) experiment(v *swaplock.Variant, own *ownlock.Lock) (*whatif.
 	return whatif.On(s, r.moment.faults)
 }
 
-func (r runRequest) run(ctx context.Context, v *swaplock.Variant, own *ownlock.Lock) (*runner.Result, error) {
+func (r driverRequest) run(ctx context.Context, v *swaplock.Variant, own *ownlock.Lock) (*runner.Result, error) {
 	x, err := r.experiment(v, own)
 	if err != nil {
 		return nil, err

@@ -1,16 +1,13 @@
 package cli
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
 	"github.com/lockstep-sim/lockstep/internal/extras/lookup"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
@@ -38,22 +35,6 @@ func (a *app) searchCommand() *cobra.Command {
 	cmd.Flags().BoolVar(&all, "all", false, "show every match, not only the best five")
 	cmd.RunE = func(_ *cobra.Command, args []string) error { return a.searchTexts(strings.Join(args, " "), all) }
 	return interruptible(cmd)
-}
-
-// answerLang returns the language in which to answer a query: Chinese for a Chinese one, unless --lang is given.
-func (a *app) answerLang(query string) i18n.Lang {
-	if !a.langGiven && lookup.IsChinese(query) {
-		return i18n.Chinese
-	}
-	return a.lang
-}
-
-// langArgument returns the flag, if any, that a suggested command needs to stay in the language of the answer.
-func (a *app) langArgument(query string) string {
-	if lang := a.answerLang(query); a.langGiven || lang != a.lang {
-		return " --lang " + string(lang)
-	}
-	return ""
 }
 
 // searchTexts prints the matches, best first.
@@ -95,28 +76,4 @@ func openCommand(e lookup.Entry) string {
 		return "lockstep glossary " + e.ID
 	}
 	return "lockstep guide " + e.ID
-}
-
-// resolveText returns the one of ids that is typed, or else that of the best match among some kinds of text.
-// It returns "" if nothing matches, and for a wrong ID.
-func resolveText(typed string, ids []string, kinds ...catalog.TextKind) string {
-	if id := strings.ToLower(typed); slices.Contains(ids, id) {
-		return id
-	}
-	if strings.HasPrefix(typed, "q-") || strings.Contains(typed, "-") && suggest.DidYouMean(typed, ids) != "" {
-		return ""
-	}
-	for _, text := range lookup.Findables(typed) {
-		if slices.Contains(kinds, text.Kind) {
-			return text.ID
-		}
-	}
-	return ""
-}
-
-// missingText reports that resolveText found nothing. The message has one verb, for what was typed.
-func (a *app) missingText(message i18n.Text, typed string, ids []string) error {
-	lang := a.answerLang(typed)
-	trySearch := i18n.New(": try lockstep search", "，可以试试 lockstep search").In(lang)
-	return errors.New(message.Format(lang, typed) + cmp.Or(suggest.DidYouMean(typed, ids), trySearch))
 }

@@ -10,13 +10,12 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/suggest"
 	"github.com/lockstep-sim/lockstep/impl"
-	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-const showLong = `Print the scenario of a lesson or an incident, to read it or to start your own
+const showLong = `Print the scenario of a lesson{{ or an incident}}, to read it or to start your own
 from it, or print the source of a lock.
 
 A lesson's file comes without its recorded traces, and without the marks and
@@ -26,8 +25,8 @@ For source, give any file below impl/ that a lesson names, or the KIND of a
 plain lock: redis/plain, zookeeper/plain, etcd/plain, consul/plain,
 postgres/plain (a lock table) or rowlock/plain.`
 
-const showExample = `  lockstep show redis/02 > mine.scn
-  lockstep show incidents/unlock-before-commit > mine.scn
+const showExample = `  lockstep show redis/02 > mine.scn{{
+  lockstep show incidents/unlock-before-commit > mine.scn}}
   lockstep show redis/plain > lock.go
   lockstep show impl/plain/internal/herd.diff`
 
@@ -50,8 +49,8 @@ func (a *app) showCommand() *cobra.Command {
 		if err != nil {
 			return explainShow(args[0], err)
 		}
-		if in := incidents.Find(sc.ID); in != nil {
-			return a.showIncident(in)
+		if source := added.Scenarios.Source(sc.ID, a.lang); source != "" {
+			return a.printf("%s", source) // an incident's marks follow steps, so they survive a changed duration
 		}
 		if full {
 			return a.printf("%s", sc.Text())
@@ -59,11 +58,6 @@ func (a *app) showCommand() *cobra.Command {
 		return a.printf("%s\n", editable(sc))
 	}
 	return interruptible(cmd)
-}
-
-// showIncident prints an incident's whole file. Its marks follow steps, so they survive a changed duration.
-func (a *app) showIncident(in *incidents.Incident) error {
-	return a.printf("%s", in.Source(a.lang))
 }
 
 // sourceFile returns the file of a kind, or else the name as a path within the module.

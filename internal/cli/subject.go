@@ -5,12 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/extras"
-	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
-	"github.com/lockstep-sim/lockstep/internal/extras/matrix"
-	"github.com/lockstep-sim/lockstep/internal/extras/reallib"
+	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/duel"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
@@ -32,10 +30,10 @@ type subject struct {
 	rounds *library.Library
 
 	// At most one of these is set.
-	isPhase  bool              // the setup names a phase of the route in place of a variant
-	asked    string            // the phase as --variant has named it, which the route may lack
-	recorded *recording.Stored // a user's recorded run
-	real     *reallib.Story    // the shipped runs of a real library
+	isPhase  bool                             // the setup names a phase of the route in place of a variant
+	asked    string                           // the phase as --variant has named it, which the route may lack
+	recorded *recording.Stored                // a user's recorded run
+	write    func(io.Writer, i18n.Lang) error // writes the shipped runs of a real library as text
 }
 
 // findSubject reads what name stands for and checks the flags against it.
@@ -45,16 +43,11 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 		if err != nil {
 			return nil, err
 		}
-		src := runpage.Source{Library: extras.WithRecording(name, r), ID: library.RecordedID, File: name}
+		src := runpage.Source{Library: added.Content(library.WithRecording(name, r)), ID: library.RecordedID, File: name}
 		return &subject{Source: src, setup: catalog.Setup{Lesson: src.ID}, recorded: r}, nil
 	}
-	if s := reallib.Find(name); s != nil {
-		r, err := realRun(s, m)
-		if err != nil {
-			return nil, err
-		}
-		src := runpage.Source{Library: extras.Content(nil), ID: s.ID}
-		return &subject{Source: src, setup: catalog.Setup{Lesson: s.ID, Variant: r.Variant}, real: s}, nil
+	if s, err := added.Scenarios.Recorded(name, m); s != nil || err != nil {
+		return s, err
 	}
 	sc, err := openAsAsked(name, m)
 	if err != nil {
@@ -84,10 +77,10 @@ func sourceOf(name string, sc *script.Scenario) (runpage.Source, *library.Librar
 	if scenarios.IsFile(name) || sc.IsPuzzle() {
 		lib := library.New(sc)
 		lib.PuzzleCache = schedule.CacheFolder()
-		return runpage.Source{Library: extras.Add(lib), ID: sc.ID, Scenario: sc, File: name}, lib
+		return runpage.Source{Library: added.Content(lib), ID: sc.ID, Scenario: sc, File: name}, lib
 	}
 	lib := library.New(nil)
-	return runpage.Source{Library: extras.Add(lib), ID: sc.ID, Scenario: sc}, lib
+	return runpage.Source{Library: added.Content(lib), ID: sc.ID, Scenario: sc}, lib
 }
 
 // prepare prints the notices of all variants and of added faults, and runs a scenario file for its verdicts.
@@ -118,7 +111,7 @@ func (a *app) openSubject(ctx context.Context, name string, m *momentFlags) (*su
 	if err != nil {
 		return nil, err
 	}
-	if err := incidents.CheckServer(ctx, s.ID); err != nil {
+	if err := added.Scenarios.CheckServer(ctx, s.ID); err != nil {
 		return nil, err
 	}
 	return s, a.prepare(ctx, s, m)
@@ -126,8 +119,8 @@ func (a *app) openSubject(ctx context.Context, name string, m *momentFlags) (*su
 
 // resolveID returns the full ID of the lesson or the incident that a user names.
 func resolveID(name string) (string, error) {
-	if incidents.Meant(name) {
-		return incidents.Resolve(name)
+	if id, err := added.Scenarios.Resolve(name); id != "" || err != nil {
+		return id, err
 	}
 	return library.Resolve(name)
 }
@@ -139,33 +132,33 @@ func openAsAsked(name string, m *momentFlags) (*script.Scenario, error) {
 		return sc, err
 	}
 	inPuzzle := m.variant == catalog.AttackPhase || m.variant == catalog.PatchPhase || namesRun(name, m)
-	if in := incidents.Find(sc.ID); in != nil && inPuzzle {
-		return in.WithPuzzle(m.puzzleLang)
+	if inPuzzle {
+		if puzzle, err := added.Scenarios.Puzzle(sc.ID, m.puzzleLang); puzzle != nil || err != nil {
+			return puzzle, err
+		}
 	}
 	return sc, nil
 }
 
 // openScenario opens a lesson, an incident, a file, or the scenario of a run of the board, the matrix or a real library.
 func openScenario(name string) (*script.Scenario, error) {
-	if s := reallib.Find(name); s != nil {
-		return s.Scenario()
+	if sc, err := added.Scenarios.Open(name); sc != nil || err != nil {
+		return sc, err
 	}
 	if !scenarios.IsFile(name) {
-		if strings.HasPrefix(name, matrix.Prefix) {
-			return matrix.Load(name)
-		}
 		if strings.HasPrefix(name, catalog.BoardPrefix) {
-			return extras.Scenario(name)
+			return builtInScenario(name)
 		}
 		id, err := resolveID(name)
 		if err != nil {
 			return nil, err
 		}
-		return extras.Scenario(id)
+		return builtInScenario(id)
 	}
 	sc, err := scenarios.Open(name)
 	if _, invalid := errors.AsType[script.Errors](err); invalid && isRecording(name) {
-		err = fmt.Errorf("%s is JSON, not a scenario: play, export and web open a recorded run", script.Printable(name))
+		err = fmt.Errorf("%s is JSON, not a scenario: %s open a recorded run",
+			script.Printable(name), forThisProgram("play, export{{ and web}}"))
 	}
 	return sc, err
 }

@@ -11,8 +11,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/extras"
-	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/planner"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -35,8 +33,8 @@ A plan is a text file like this one. --plan prints a built-in plan to edit.
   5 min   slide Where do we use a lock?
     - a point for the room
     > a note for the speaker
-  9 min   redis/02 move
-  6 min   incidents/check-before-lock
+  9 min   redis/02 move{{
+  6 min   incidents/check-before-lock}}
   6 min   our files/double payment.scn
   4 min   puzzle why/03
   8 min   exercise redis/06, redis/07
@@ -122,7 +120,7 @@ func (a *app) train(ctx context.Context, name string, f *trainingFlags) error {
 		return a.printAgenda(s)
 	}
 	opts.Trainer, opts.Interviewer = sessionTrainings{name, s}, sessionInterviewer{}
-	return a.show(ctx, extras.Content(nil), opts)
+	return a.show(ctx, builtIn(), opts)
 }
 
 // readPlan returns a plan with its text, and recognizes names that were meant as something else.
@@ -143,25 +141,8 @@ func readPlan(name string, lang i18n.Lang) ([]byte, *planner.Plan, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	plan.Incidents = findIncident
+	plan.Incidents = added.Scenarios.ForPlans
 	return src, plan, nil
-}
-
-// findIncident is a [planner.IncidentFinder].
-func findIncident(name string, lang i18n.Lang) (planner.Incident, error) {
-	id, err := incidents.Resolve(name)
-	if err != nil {
-		return planner.Incident{}, err
-	}
-	in := incidents.Find(id)
-	if in.Server != "" {
-		return planner.Incident{}, fmt.Errorf("%s needs a real database, so a plan cannot show it", id)
-	}
-	sc, err := in.WithPuzzle(lang)
-	return planner.Incident{
-		Scenario: sc, Report: in.Report.In(lang), Remember: in.Remember.In(lang),
-		Variants: map[string]string{"bug": in.Bug.In(lang), "fix": in.Fix.In(lang)},
-	}, err
 }
 
 func errNotAPlan(scenario string) error {

@@ -12,7 +12,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/shell"
-	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -29,8 +28,8 @@ wording, times or requests only produce a notice. A file that fails shows a
 wrong verdict, or else its first difference, with the command that opens it.
 Further failures are counted.
 
-Without a PATH, verify replays the built-in lessons and incidents. "incidents"
-names only the latter; without --database, it skips the one that needs a server.
+Without a PATH, verify replays the built-in lessons{{ and incidents. "incidents"
+names only the latter; without --database, it skips the one that needs a server}}.
 For a folder, it replays every .scn file below it, except those with kind=own.
 If it skips every file, the exit status is 2.
 For a file with puzzle lines, it also reports each variant's shortest win. A win
@@ -99,15 +98,15 @@ func targets(args []string, update bool) (out []string, problems []error, err er
 		out = append(out, files...)
 	}
 	if len(args) == 0 {
-		out = slices.Concat(scenarios.List(), incidents.IDs())
+		out = slices.Concat(scenarios.List(), added.Scenarios.Incidents())
 	}
 	return out, problems, nil
 }
 
 // embeddedIDs returns the ID that a name stands for, or those of all incidents for "incidents".
 func embeddedIDs(name string) ([]string, error) {
-	if strings.TrimSuffix(name, "/")+"/" == catalog.IncidentPrefix {
-		return incidents.IDs(), nil
+	if hasExtras && strings.TrimSuffix(name, "/")+"/" == catalog.IncidentPrefix {
+		return added.Scenarios.Incidents(), nil
 	}
 	id, err := resolveID(name)
 	return []string{id}, err
@@ -137,7 +136,7 @@ func (v *verification) verify(ctx context.Context, name string, named bool) erro
 		v.skipped++
 		return v.report("skipped", name, reason)
 	}
-	if err := incidents.CheckServer(ctx, name); err != nil {
+	if err := added.Scenarios.CheckServer(ctx, name); err != nil {
 		if named {
 			return v.unusable(ctx, name, err)
 		}
@@ -193,8 +192,8 @@ func (v *verification) verify(ctx context.Context, name string, named bool) erro
 
 // openTarget opens one of the IDs and files that [targets] returns.
 func openTarget(name string) (*script.Scenario, error) {
-	if in := incidents.Find(name); in != nil {
-		return in.Scenario()
+	if slices.Contains(added.Scenarios.Incidents(), name) {
+		return builtInScenario(name)
 	}
 	return scenarios.Open(name)
 }

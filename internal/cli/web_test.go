@@ -4,7 +4,6 @@ package cli
 
 import (
 	"bufio"
-	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -71,13 +70,5 @@ func wantTicket(t *testing.T, ticket, address string) {
 		if got := answer.Header.Get("Location"); got != want {
 			t.Errorf("%s leads to %q, want %q", ticket, got, want)
 		}
-	}
-}
-
-func TestBrowserCommands_variable(t *testing.T) {
-	t.Setenv("BROWSER", "one %s --new::two words")
-	const want = `[["one" "URL" "--new"] ["two words" "URL"] ["two" "words" "URL"]]`
-	if got := fmt.Sprintf("%q", browserCommands("URL")); got != want {
-		t.Errorf("got %s, want %s", got, want)
 	}
 }

@@ -11,7 +11,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
@@ -71,7 +70,7 @@ func WriteLesson(ctx context.Context, w io.Writer, results []*runner.Result, opt
 		body = caveat.In(opts.Lang) + "\n\n" + body
 	}
 	opts.explain = true
-	t := &lessonText{lib: extras.Content(nil), results: results, opts: opts, body: body}
+	t := &lessonText{lib: opts.Content, results: results, opts: opts, body: body}
 	fmt.Fprintf(t, "# %s\n\n%s\n\n", l.Title, l.Question)
 	if len(results) == len(results[0].Scenario.Variants) && !changed && opts.At == "" {
 		err = t.route(ctx)

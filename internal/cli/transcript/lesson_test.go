@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
+	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -38,7 +39,8 @@ func plain(t *testing.T, id string, lang i18n.Lang, faults []string, variants ..
 		results = append(results, r)
 	}
 	var out strings.Builder
-	if err := transcript.WriteLesson(t.Context(), &out, results, transcript.Options{Lang: lang, Lesson: l}); err != nil {
+	opts := transcript.Options{Lang: lang, Lesson: l, Content: extras.Content(nil)}
+	if err := transcript.WriteLesson(t.Context(), &out, results, opts); err != nil {
 		t.Fatal(err)
 	}
 	return out.String()

@@ -13,8 +13,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
 	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline/moment"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -39,6 +39,10 @@ type Options struct {
 	Brief bool
 	// At, unless empty, ends the text at a moment; see [moment.Find].
 	At string
+	// Content supplies the route and the ending of Lesson. Only [WriteLesson] needs it.
+	Content *catalog.Content
+	// Translate returns a title or a narration from a scenario's file in a language. With nil they stay as they are.
+	Translate func(id, text string, lang i18n.Lang) string
 
 	explain bool // generated sentences replace the narration that a change has removed
 }
@@ -101,8 +105,15 @@ func (t *transcript) gap() {
 	}
 }
 
+func (t *transcript) translate(text string) string {
+	if t.opts.Translate == nil {
+		return text
+	}
+	return t.opts.Translate(t.r.Scenario.ID, text, t.opts.Lang)
+}
+
 func (t *transcript) head() {
-	title := incidents.Translate(t.r.Scenario.ID, t.r.Scenario.Title, t.opts.Lang)
+	title := t.translate(t.r.Scenario.Title)
 	if t.opts.Lesson != nil {
 		title = t.opts.Lesson.Title
 	}
@@ -173,7 +184,7 @@ func (t *transcript) steps(last int) {
 
 // narrate writes the narration for a mark, unless a change may have made it false.
 func (t *transcript) narrate(mark string, at int64) {
-	text := incidents.Translate(t.r.Scenario.ID, t.r.Scenario.Narration(mark, t.r.Variant), t.opts.Lang)
+	text := t.translate(t.r.Scenario.Narration(mark, t.r.Variant))
 	if t.opts.Lesson != nil {
 		text, _ = t.opts.Lesson.Narration(mark, t.r.Variant)
 	}

@@ -3,9 +3,6 @@ package whatif
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
-	"io/fs"
 	"path/filepath"
 	"strings"
 	"unicode"
@@ -26,13 +23,17 @@ const (
 )
 
 // Save writes the result of [Experiment.File] into dir, and returns its path. The errors are
-// those of [Experiment.Run] and [Create].
+// those of [Experiment.Run] and [wholefile.CreateNumbered].
 func (x *Experiment) Save(ctx context.Context, dir, name string) (string, error) {
 	stem, content, err := x.File(ctx, name)
 	if err != nil {
 		return "", err
 	}
-	return Create(filepath.Join(dir, stem), content)
+	path, err := wholefile.CreateNumbered(filepath.Join(dir, stem), scenarios.Ext, content)
+	if err != nil {
+		return "", script.FileError(path, err)
+	}
+	return path, nil
 }
 
 // File returns the changed run as a scenario file that passes verification, and a file name
@@ -66,28 +67,4 @@ func stemOf(title string) string {
 	})
 	stem := []rune(strings.Join(words, "-"))
 	return cmp.Or(strings.TrimRight(string(stem[:min(len(stem), maxStem)]), "-"), "variant")
-}
-
-// Create writes a new scenario file and returns its path: stem.scn or, if that exists,
-// stem-2.scn and so on. The errors are those of [WriteNew].
-func Create(stem string, content []byte) (string, error) {
-	path := stem + scenarios.Ext
-	for n := 2; ; n++ {
-		switch err := WriteNew(path, content); {
-		case err == nil:
-			return path, nil
-		case !errors.Is(err, fs.ErrExist):
-			return "", err
-		}
-		path = fmt.Sprintf("%s-%d%s", stem, n, scenarios.Ext)
-	}
-}
-
-// WriteNew writes a file, or leaves none behind. The error names the path, and matches
-// [fs.ErrExist] if something has that name already.
-func WriteNew(path string, content []byte) error {
-	if err := wholefile.Create(path, content); err != nil {
-		return script.FileError(path, err)
-	}
-	return nil
 }
