@@ -13,17 +13,17 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// takesURL is the annotation of commands that connect to a server.
-const takesURL = "takes a URL"
+// TakesURL is the annotation of commands that connect to a server.
+const TakesURL = "takes a URL"
 
 // refuseCredentials stops a command that has no use for credentials before it can
 // print them, or make a file name of them.
 func refuseCredentials(root *cobra.Command, args []string) error {
 	cmd, _, _ := root.Find(args) // an unknown command is reported later
-	if cmd.Annotations[takesURL] != "" || len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
+	if cmd.Annotations[TakesURL] != "" || len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
 		return nil
 	}
-	if slices.ContainsFunc(values(hideDatabase(args)), func(v string) bool { return hasCredentials(v) && !exists(v) }) {
+	if slices.ContainsFunc(values(HideDatabase(args)), func(v string) bool { return hasCredentials(v) && !Exists(v) }) {
 		return notAFile(cmd)
 	}
 	return nil
@@ -53,9 +53,9 @@ func hasCredentials(arg string) bool {
 
 func withoutDrives(arg string) string { return drive.ReplaceAllString(arg, "$1/") }
 
-// refuseAddresses reports a URL in the place of a file.
-func refuseAddresses(cmd *cobra.Command, args []string) error {
-	if slices.ContainsFunc(args, func(arg string) bool { return strings.Contains(arg, "://") && !exists(arg) }) {
+// RefuseAddresses reports a URL in the place of a file.
+func RefuseAddresses(cmd *cobra.Command, args []string) error {
+	if slices.ContainsFunc(args, func(arg string) bool { return strings.Contains(arg, "://") && !Exists(arg) }) {
 		return notAFile(cmd)
 	}
 	return nil
@@ -65,7 +65,8 @@ func notAFile(cmd *cobra.Command) error {
 	return fmt.Errorf("%s takes names and files, not URLs; to look at a server, use lockstep locks", cmd.Name())
 }
 
-func exists(path string) bool {
+// Exists reports whether something has that path, even a broken link.
+func Exists(path string) bool {
 	_, err := os.Lstat(path)
 	return err == nil
 }
@@ -73,7 +74,7 @@ func exists(path string) bool {
 // redactArgs hides the credentials of every argument that a message quotes.
 func redactArgs(message string, args []string) string {
 	for _, value := range values(args) {
-		if (hasCredentials(value) || addressSigns.MatchString(withoutDrives(value))) && !exists(value) {
+		if (hasCredentials(value) || addressSigns.MatchString(withoutDrives(value))) && !Exists(value) {
 			safe := lock.Redact(value)
 			message = strings.NewReplacer(strconv.Quote(value), strconv.Quote(safe), value, safe).Replace(message)
 		}

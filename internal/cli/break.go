@@ -63,15 +63,15 @@ const breakExample = `  lockstep break redis/get-then-delete
   lockstep break --store redis --save story.scn -- python3 driver.py
   lockstep break --store redis --renews -- java -cp 'classes:lib/*' Driver`
 
-func (a *app) breakCommand() *cobra.Command {
+func (a *App) breakCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:               "break KIND|ID|FILE|--store STORE [flags] [-- COMMAND...]",
 		Short:             "Search for a story that breaks a lock",
 		Long:              breakLong + classList(i18n.English),
 		Example:           breakExample,
 		Args:              oneSubject,
-		Annotations:       map[string]string{chineseClasses: classList(i18n.Chinese)},
-		ValidArgsFunction: completeKinds(func(string) bool { return true }),
+		Annotations:       map[string]string{ChineseClasses: classList(i18n.Chinese)},
+		ValidArgsFunction: CompleteKinds(func(string) bool { return true }),
 	}
 	flags := a.addBreakFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -80,7 +80,7 @@ func (a *app) breakCommand() *cobra.Command {
 	return cmd
 }
 
-func (a *app) breakLock(ctx context.Context, name string, flags *breakFlags) error {
+func (a *App) breakLock(ctx context.Context, name string, flags *breakFlags) error {
 	if err := cmp.Or(flags.readAccepted(name), flags.checkSave(name)); err != nil {
 		return err
 	}
@@ -101,18 +101,18 @@ func (a *app) breakLock(ctx context.Context, name string, flags *breakFlags) err
 func breakResult(ctx context.Context, report *search.Report, flags *breakFlags) error {
 	switch {
 	case len(report.Findings) > 0:
-		return negativeResult(i18n.Sprintf("%s does not pass", "%s 未通过", report.Subject).In(flags.lang))
+		return NegativeResult(i18n.Sprintf("%s does not pass", "%s 未通过", report.Subject).In(flags.Lang))
 	case flags.strict && len(report.Slow) > 0:
-		return negativeResult(i18n.Sprintf("a hand-over is slow in %s", "%s 的锁交接缓慢", report.Subject).In(flags.lang))
+		return NegativeResult(i18n.Sprintf("a hand-over is slow in %s", "%s 的锁交接缓慢", report.Subject).In(flags.Lang))
 	case report.Ending == search.Interrupted:
 		return ctx.Err()
 	case report.Result() == search.Inconclusive:
-		return errInconclusive
+		return ErrInconclusive
 	}
 	return nil
 }
 
-func (a *app) searchBuiltIn(ctx context.Context, name string, flags *breakFlags) (*search.Report, error) {
+func (a *App) searchBuiltIn(ctx context.Context, name string, flags *breakFlags) (*search.Report, error) {
 	subject, err := breakSubject(name, flags.variant)
 	if err != nil {
 		return nil, err
@@ -120,7 +120,7 @@ func (a *app) searchBuiltIn(ctx context.Context, name string, flags *breakFlags)
 	report, err := a.searchWithProgress(ctx, subject, flags)
 	if err == nil && report.OwnSQL() { // a parameter that the database ignores could be the whole bug
 		flags.notices = subject.Settings.Notices()
-		noticeEach(a, flags.notices)
+		NoticeEach(a, flags.notices)
 	}
 	return report, err
 }
@@ -134,7 +134,7 @@ func breakSubject(name, variant string) (search.Subject, error) {
 		}
 		return search.Subject{Kind: name}, nil
 	}
-	sc, err := openScenario(name)
+	sc, err := OpenScenario(name)
 	if err != nil && !scenarios.IsFile(name) {
 		near := script.SuggestKind(name)
 		if near != "" && !strings.ContainsAny(name, "0123456789") {
@@ -146,19 +146,19 @@ func breakSubject(name, variant string) (search.Subject, error) {
 
 // writeBreak saves the best story and prints the report, even if saving fails. It leaves room for the
 // message of result.
-func (a *app) writeBreak(name string, report *search.Report, result error, flags *breakFlags) error {
-	finish := finishSearch(a.args, report)
+func (a *App) writeBreak(name string, report *search.Report, result error, flags *breakFlags) error {
+	finish := finishSearch(a.Args, report)
 	var next string
 	var unsaved error
 	if flags.save == "" {
-		next = cmp.Or(finish, replayCommand(name, report, flags), moreDetails(a.args, report, flags.full)).In(flags.lang)
+		next = cmp.Or(finish, replayCommand(name, report, flags), moreDetails(a.Args, report, flags.full)).In(flags.Lang)
 	} else {
 		var hint i18n.Text
 		hint, unsaved = a.saveStory(report, result, flags)
-		next = hint.In(flags.lang) + finish.In(flags.lang)
+		next = hint.In(flags.Lang) + finish.In(flags.Lang)
 	}
-	if *flags.format == formatJSON {
-		return errors.Join(report.WriteJSON(a.out, flags.lang), unsaved)
+	if *flags.format == FormatJSON {
+		return errors.Join(report.WriteJSON(a.Out, flags.Lang), unsaved)
 	}
 	if names := report.ToAccept(); len(names) > 0 {
 		accept := i18n.New("To ignore the first finding: --accept %s\n", "忽略第一个问题：--accept %s\n")
@@ -166,38 +166,38 @@ func (a *app) writeBreak(name string, report *search.Report, result error, flags
 			accept = i18n.New("To ignore the first finding, with each fault that causes it:\n  --accept %s\n",
 				"忽略第一个问题（每种会触发它的故障各有一个名称）：\n  --accept %s\n")
 		}
-		next = accept.Format(flags.lang, shell.Word(strings.Join(names, ","))) + next
+		next = accept.Format(flags.Lang, shell.Word(strings.Join(names, ","))) + next
 	}
 	if flags.full {
-		return errors.Join(a.printf("%s%s", report.Wrapped(flags.lang, reportWidth), next), unsaved)
+		return errors.Join(a.Printf("%s%s", report.Wrapped(flags.Lang, reportWidth), next), unsaved)
 	}
 	rows := reportRows - search.Rows(next, reportWidth) - len(flags.driver.strays)
 	for _, n := range flags.notices {
 		rows -= search.Rows("lockstep: notice: "+n.String(), reportWidth)
 	}
 	if result != nil {
-		rows -= search.Rows("lockstep: "+i18n.Message(result, flags.lang), reportWidth)
+		rows -= search.Rows("lockstep: "+i18n.Message(result, flags.Lang), reportWidth)
 	}
-	return errors.Join(a.printf("%s%s", report.Short(flags.lang, reportWidth, rows), next), unsaved)
+	return errors.Join(a.Printf("%s%s", report.Short(flags.Lang, reportWidth, rows), next), unsaved)
 }
 
 // saveStory writes the best story to the file of --save, and returns how to open it, or why it is
 // not saved. Only a failed search replaces a file, which may hold the story of a defect since fixed.
-func (a *app) saveStory(report *search.Report, result error, flags *breakFlags) (hint i18n.Text, err error) {
+func (a *App) saveStory(report *search.Report, result error, flags *breakFlags) (hint i18n.Text, err error) {
 	f := report.Best()
 	if f == nil {
 		return i18n.New("There is no finding to save.\n", "没有可保存的问题场景。\n"), nil
 	}
-	_, failed := errors.AsType[negativeResult](result)
-	if path := slicex.Find(flags.savedFiles(), exists); path != "" && !failed {
+	_, failed := errors.AsType[NegativeResult](result)
+	if path := slicex.Find(flags.savedFiles(), Exists); path != "" && !failed {
 		hint = i18n.Sprintf("Nothing saved: only a search that finds a failure replaces %s.\n",
 			"未保存：只有搜索发现问题时才会覆盖 %s。\n", script.Printable(path))
-		if *flags.format == formatJSON { // which has no room for hints
-			a.notice(strings.TrimSpace(hint.In(flags.lang)))
+		if *flags.format == FormatJSON { // which has no room for hints
+			a.Notice(strings.TrimSpace(hint.In(flags.Lang)))
 		}
 		return hint, nil
 	}
-	story := outfile.File{Path: flags.save, Content: f.Narrated(flags.lang)}
+	story := outfile.File{Path: flags.save, Content: f.Narrated(flags.Lang)}
 	if flags.driver.Given() {
 		return saveWithRecording(story, report, flags)
 	}
@@ -206,7 +206,7 @@ func (a *app) saveStory(report *search.Report, result error, flags *breakFlags) 
 	}
 	file := shell.Path(flags.save)
 	if report.OnServer {
-		file += " " + databaseFlag + " URL"
+		file += " " + DatabaseFlag + " URL"
 	}
 	return stepThrough(report, file), nil
 }
@@ -225,5 +225,5 @@ func oneSubject(cmd *cobra.Command, args []string) error {
 		return i18n.Errorf("break needs a kind of lock, such as redis/plain-delete, the ID of a lesson, or a file; or --store and a driver",
 			"break 需要一种锁（如 redis/plain-delete）、课程 ID 或场景文件，或者 --store 加驱动程序")
 	}
-	return oneScenario(cmd, args)
+	return OneScenario(cmd, args)
 }

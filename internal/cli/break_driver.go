@@ -18,12 +18,12 @@ import (
 )
 
 // searchDriver searches the lock behind the command, with a scenario's clients unless name is empty.
-func (a *app) searchDriver(ctx context.Context, name string, flags *breakFlags) (report *search.Report, err error) {
+func (a *App) searchDriver(ctx context.Context, name string, flags *breakFlags) (report *search.Report, err error) {
 	v, reference, err := driverVariant(name, flags)
 	if err != nil {
 		return nil, err
 	}
-	err = a.withDriver(ctx, flags.driver, flags.lang, func(lock *ownlock.Lock) (err error) {
+	err = a.withDriver(ctx, flags.driver, flags.Lang, func(lock *ownlock.Lock) (err error) {
 		if err := checkTokens(v, lock); err != nil {
 			return err
 		}
@@ -52,7 +52,7 @@ func driverVariant(name string, flags *breakFlags) (v *swaplock.Variant, referen
 	if err != nil {
 		return nil, "", err
 	}
-	variants, _, err := d.swapLock(sc, flags.variant, nil, flags.lang)
+	variants, _, err := d.swapLock(sc, flags.variant, nil, flags.Lang)
 	if err != nil {
 		return nil, "", err
 	}
@@ -70,7 +70,7 @@ func saveWithRecording(story outfile.File, report *search.Report, flags *breakFl
 	hint = i18n.Sprintf("Run it again: lockstep run %s%s\n", "再次运行：lockstep run %s%s\n", shell.Path(story.Path), flags.driver.suffix())
 	if f.Trace != nil {
 		run := outfile.File{Path: recordingOf(story.Path)}
-		if run.Content, err = recording.Marshal(f.Trace, f.Sentence(flags.lang), f.Cause().Marks()...); err != nil {
+		if run.Content, err = recording.Marshal(f.Trace, f.Sentence(flags.Lang), f.Cause().Marks()...); err != nil {
 			return hint, errors.Join(err, flags.writer.WriteAll(files))
 		}
 		files = append(files, run)

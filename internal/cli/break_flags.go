@@ -30,19 +30,19 @@ type breakFlags struct {
 	writer        outfile.Writer
 	strict, full  bool
 	began         time.Time // of the command
-	format        *formatFlag
-	*language
+	format        *FormatFlag
+	*Language
 	driver  *driverFlags
 	notices []runner.Notice // those that have been printed above the report
 }
 
-func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
-	f := &breakFlags{driver: addDriver(cmd), format: addFormat(cmd), language: &a.language}
+func (a *App) addBreakFlags(cmd *cobra.Command) *breakFlags {
+	f := &breakFlags{driver: addDriver(cmd), format: AddFormat(cmd), Language: &a.Language}
 	f.driver.addForSearch(cmd)
 	flags := cmd.Flags()
 	flags.StringVar(&f.variant, "variant", "", "`NAME` of the variant to search (default: the first)")
 	flags.Func("save", "write the first story to `FILE.scn`", f.setSave)
-	flags.BoolVar(&f.writer.Force, "force", false, forceUsage)
+	flags.BoolVar(&f.writer.Force, "force", false, ForceUsage)
 	flags.BoolVar(&f.strict, "strict", false, "try a fixed number of stories; fail a slow hand-over")
 	flags.BoolVar(&f.full, "full", false, "print the whole report, not one screen")
 	flags.Uint64Var(&f.opts.Seed, "seed", 0, "seed the choice of stories with `NUMBER`")
@@ -53,11 +53,11 @@ func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
 	flags.Func("only", "try only the faults of `CLASS,...`", addClasses(&f.opts.Only))
 	flags.Func("skip", "leave out the faults of `CLASS,...`", addClasses(&f.opts.Skip))
 	flags.StringArrayVar(&f.accepted, "accept", nil, "go on past the known finding `NAME` (repeatable)")
-	completeFunc(cmd, "only", completeClasses)
-	completeFunc(cmd, "skip", completeClasses)
-	completeFunc(cmd, "variant", completeVariant)
+	CompleteFunc(cmd, "only", completeClasses)
+	CompleteFunc(cmd, "skip", completeClasses)
+	CompleteFunc(cmd, "variant", CompleteVariant)
 	for _, name := range []string{"seed", "budget", "runs", "faults", "shard", "accept"} {
-		completeFunc(cmd, name, cobra.NoFileCompletions)
+		CompleteFunc(cmd, name, cobra.NoFileCompletions)
 	}
 	return f
 }
@@ -93,7 +93,7 @@ func (f *breakFlags) readAccepted(subject string) (err error) {
 		return nil
 	}
 	var rules []string
-	if sc, err := openScenario(subject); err == nil { // the search reports a file's errors
+	if sc, err := OpenScenario(subject); err == nil { // the search reports a file's errors
 		rules = sc.InvariantNames()
 	}
 	if f.opts.Accept, err = search.ParseNames(strings.Join(f.accepted, ","), rules...); err != nil {
@@ -153,7 +153,7 @@ func (f *breakFlags) setSave(path string) error {
 	if path != "" && !scenarios.HasExt(path) { // an empty one saves nothing
 		return i18n.Errorf("%q does not end in .scn", "%q 没有以 .scn 结尾", path)
 	}
-	return outputPath{&f.save}.Set(path)
+	return OutputPath{&f.save}.Set(path)
 }
 
 // savedFiles returns the paths that --save writes.

@@ -35,7 +35,7 @@ func replayCommand(name string, report *search.Report, flags *breakFlags) i18n.T
 		command += " --if " + shell.Word(fault)
 	}
 	if report.OnServer {
-		command += " " + databaseFlag + " URL"
+		command += " " + DatabaseFlag + " URL"
 	}
 	return i18n.Sprintf("Step through it:\n  %s\n", "逐步查看：\n  %s\n", command)
 }
@@ -59,7 +59,7 @@ func moreDetails(args []string, report *search.Report, full bool) i18n.Text {
 // searchAgain returns the command line without the flags in drop and their values, and with the words
 // of add before the driver's command.
 func searchAgain(args, drop []string, add ...string) string {
-	words, args := []string{"lockstep"}, hideDatabase(args)
+	words, args := []string{"lockstep"}, HideDatabase(args)
 	for ; len(args) > 0 && args[0] != "--"; args = args[1:] {
 		name, _, hasValue := strings.Cut(args[0], "=")
 		switch dropped := slices.Contains(drop, name); {
@@ -75,7 +75,7 @@ func searchAgain(args, drop []string, add ...string) string {
 // unusedStory returns a path for --save that replaces no file.
 func unusedStory() string {
 	path := "story.scn"
-	for n := 2; exists(path) || exists(recordingOf(path)); n++ {
+	for n := 2; Exists(path) || Exists(recordingOf(path)); n++ {
 		path = fmt.Sprintf("story-%d.scn", n)
 	}
 	return path

@@ -51,7 +51,7 @@ func (s searchStatus) overrunText() i18n.Text {
 }
 
 // searchWithProgress runs a search, and shows its progress on standard error.
-func (a *app) searchWithProgress(ctx context.Context, subject search.Subject, flags *breakFlags) (*search.Report, error) {
+func (a *App) searchWithProgress(ctx context.Context, subject search.Subject, flags *breakFlags) (*search.Report, error) {
 	opts := flags.options()
 	if opts.Budget > 0 { // a driver's start counts too
 		opts.Budget = max(opts.Budget-time.Since(flags.began), time.Nanosecond)
@@ -72,10 +72,10 @@ func (a *app) searchWithProgress(ctx context.Context, subject search.Subject, fl
 
 // showProgress shows the status until ctx ends. It has its own timer, because a search reports
 // nothing while it confirms a finding.
-func (a *app) showProgress(ctx context.Context, flags *breakFlags, status func() *searchStatus) {
-	defer a.progress("")
+func (a *App) showProgress(ctx context.Context, flags *breakFlags, status func() *searchStatus) {
+	defer a.Progress("")
 	show := a.redrawProgress
-	if !canRedraw(a.errOut) {
+	if !CanRedraw(a.ErrOut) {
 		show = (&progressLog{app: a, due: shortestLogGap}).add
 	}
 	for {
@@ -93,11 +93,11 @@ func (a *app) showProgress(ctx context.Context, flags *breakFlags, status func()
 	}
 }
 
-func (a *app) redrawProgress(s searchStatus) { a.progress(s.text().In(a.lang)) }
+func (a *App) redrawProgress(s searchStatus) { a.Progress(s.text().In(a.Lang)) }
 
 // progressLog shows progress where a line cannot be redrawn, as in the log of a CI job.
 type progressLog struct {
-	app         *app
+	app         *App
 	due         time.Duration // the elapsed time of the next line
 	toldOverrun bool
 }
@@ -107,9 +107,9 @@ func (l *progressLog) add(s searchStatus) {
 	switch {
 	case s.overrun >= longOverrun && !l.toldOverrun:
 		l.toldOverrun = true
-		l.app.notice(s.text().In(l.app.lang))
+		l.app.Notice(s.text().In(l.app.Lang))
 	case s.elapsed >= l.due:
-		fmt.Fprintf(l.app.errOut, "lockstep: [%v] %s\n", s.elapsed.Truncate(time.Second), s.text().In(l.app.lang))
+		fmt.Fprintf(l.app.ErrOut, "lockstep: [%v] %s\n", s.elapsed.Truncate(time.Second), s.text().In(l.app.Lang))
 	default:
 		return
 	}

@@ -34,8 +34,8 @@ func TestBreak_strictHasNoClock(t *testing.T) {
 func progressInLog(t *testing.T, takes, budget time.Duration) string {
 	var log strings.Builder
 	synctest.Test(t, func(t *testing.T) {
-		a := &app{errOut: &log}
-		flags := &breakFlags{opts: search.Options{Budget: budget}, began: time.Now(), language: &a.language}
+		a := &App{ErrOut: &log}
+		flags := &breakFlags{opts: search.Options{Budget: budget}, began: time.Now(), Language: &a.Language}
 		ctx, cancel := context.WithTimeout(t.Context(), takes)
 		defer cancel()
 		a.showProgress(ctx, flags, func() *searchStatus { return &searchStatus{runs: 9, core: 20} })

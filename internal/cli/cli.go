@@ -25,49 +25,49 @@ const (
 	statusInterrupted  = 130 // a signal ended the command before it had a result
 )
 
-// app holds the streams and the environment that all commands share.
-type app struct {
-	language
-	in      io.Reader
-	out     *pipeWriter
-	errOut  io.Writer
-	args    []string // the command line, whose credentials no message may quote
+// App holds the streams and the environment that all commands share.
+type App struct {
+	Language
+	In      io.Reader
+	Out     *PipeWriter
+	ErrOut  io.Writer
+	Args    []string // the command line, whose credentials no message may quote
 	helpErr error    // from writing a help text, which cobra does not return
 
 	// show opens the terminal interface. Tests replace it.
 	show func(context.Context, *catalog.Content, tui.Options) error
-	// terminal reports whether the interface can be shown. Tests replace it.
-	terminal func() bool
+	// Terminal reports whether the interface can be shown. Tests replace it.
+	Terminal func() bool
 }
 
 // Execute runs one command line, given without the name of the program, and returns one
 // of the exit statuses in docs/reference/commands.md.
 func Execute(args []string, in io.Reader, out, errOut io.Writer) int {
-	a := &app{in: in, out: &pipeWriter{w: out}, errOut: errOut, show: tui.Run}
-	a.lang = lessons.FromEnvironment(os.Getenv)
-	a.terminal = func() bool { return isTerminal(in) && canRedraw(out) }
+	a := &App{In: in, Out: &PipeWriter{W: out}, ErrOut: errOut, show: tui.Run}
+	a.Lang = lessons.FromEnvironment(os.Getenv)
+	a.Terminal = func() bool { return isTerminal(in) && CanRedraw(out) }
 	return a.execute(args)
 }
 
-func (a *app) execute(args []string) int {
+func (a *App) execute(args []string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	// The first signal asks the command to end; a second one ends the process.
 	context.AfterFunc(ctx, stop)
-	a.args = args
+	a.Args = args
 	root := a.root()
 	if err := refuseCredentials(root, args); err != nil {
-		return a.status(ctx, err)
+		return a.Status(ctx, err)
 	}
 	root.SetArgs(append([]string{}, args...)) // cobra takes nil for os.Args
-	root.SetIn(a.in)
-	root.SetOut(a.out)
-	root.SetErr(a.errOut)
-	return a.status(ctx, cmp.Or(root.ExecuteContext(ctx), a.helpErr))
+	root.SetIn(a.In)
+	root.SetOut(a.Out)
+	root.SetErr(a.ErrOut)
+	return a.Status(ctx, cmp.Or(root.ExecuteContext(ctx), a.helpErr))
 }
 
-// status reports an error and turns it into an exit status.
-func (a *app) status(ctx context.Context, err error) int {
+// Status reports an error and turns it into an exit status.
+func (a *App) Status(ctx context.Context, err error) int {
 	switch {
 	case err == nil:
 		return statusOK
@@ -77,14 +77,14 @@ func (a *app) status(ctx context.Context, err error) int {
 		if ctx.Err() != nil { // otherwise the interface got the signal and names it
 			err = context.Cause(ctx)
 		}
-		a.complain(err)
+		a.Complain(err)
 		return statusInterrupted
 	}
-	a.complain(err)
+	a.Complain(err)
 	switch {
-	case errors.Is(err, errDiffers):
+	case errors.Is(err, ErrDiffers):
 		return statusDiffers
-	case errors.Is(err, errInconclusive):
+	case errors.Is(err, ErrInconclusive):
 		return statusInconclusive
 	}
 	return statusUsage

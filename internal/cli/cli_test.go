@@ -95,7 +95,7 @@ func read(t *testing.T, name string) string {
 
 func TestHelp(t *testing.T) {
 	commands := []string{""}
-	for _, c := range new(app).root().Commands() {
+	for _, c := range new(App).root().Commands() {
 		if c.IsAvailableCommand() {
 			commands = append(commands, c.Name())
 		}

@@ -14,11 +14,11 @@ import (
 
 func init() {
 	Register(Extras{
-		Commands:  func(a *app, core map[string]*cobra.Command) []*cobra.Command { return a.commands(core) },
+		Commands:  func(a *App, core map[string]*cobra.Command) []*cobra.Command { return a.commands(core) },
 		Content:   extras.Add,
 		Session:   beginSession,
 		IsChinese: lookup.IsChinese,
-		AddDriver: func(a *app, cmd *cobra.Command) Driver { return commandDriver{a, addDriver(cmd)} },
+		AddDriver: func(a *App, cmd *cobra.Command) Driver { return commandDriver{a, addDriver(cmd)} },
 		Message:   splitDriverOutput,
 		Scenarios: extraScenarios,
 		WhatIf:    whatIf,
@@ -26,7 +26,7 @@ func init() {
 }
 
 // commands returns the extras' commands, and adds their flags to those of the core.
-func (a *app) commands(core map[string]*cobra.Command) []*cobra.Command {
+func (a *App) commands(core map[string]*cobra.Command) []*cobra.Command {
 	a.addMatrix(core["guide"])
 	a.addSite(core["export"])
 	return []*cobra.Command{

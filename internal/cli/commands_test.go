@@ -22,7 +22,7 @@ func subtree(cmd *cobra.Command) []*cobra.Command {
 }
 
 func TestCommands_haveGroups(t *testing.T) {
-	root := new(app).root()
+	root := new(App).root()
 	for _, c := range root.Commands() {
 		if !root.ContainsGroup(c.GroupID) {
 			t.Errorf("%s has no group: add it to groups", c.Name())
@@ -40,7 +40,7 @@ func helpOf(t *testing.T, c *cobra.Command, lang string) string {
 }
 
 func TestHelp_fits80Columns(t *testing.T) {
-	for _, c := range subtree(new(app).root()) {
+	for _, c := range subtree(new(App).root()) {
 		for line := range strings.Lines(helpOf(t, c, "en") + helpOf(t, c, "zh")) {
 			if width := ansi.StringWidth(line); width > 80 {
 				t.Errorf("%s: %d columns: %s", c.CommandPath(), width, line)
@@ -51,7 +51,7 @@ func TestHelp_fits80Columns(t *testing.T) {
 
 func TestHelp_learningAndBreakAreInChinese(t *testing.T) {
 	chineseOrExample := regexp.MustCompile(`\p{Han}|^\n|^  lockstep |^ +--if '|^  \d min `)
-	for _, c := range subtree(new(app).root()) {
+	for _, c := range subtree(new(App).root()) {
 		if c.HasParent() && c.GroupID != "Learn" && c.Parent().GroupID != "Learn" && c.Name() != "break" {
 			continue
 		}
@@ -76,7 +76,7 @@ func TestLang_keepsStatusAndJSON(t *testing.T) {
 }
 
 func TestCommands_reference(t *testing.T) {
-	golden.Check(t, "../../docs/reference/commands.md", reference(new(app).root()))
+	golden.Check(t, "../../docs/reference/commands.md", reference(new(App).root()))
 }
 
 // reference returns docs/reference/commands.md.

@@ -12,8 +12,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// firstOnly restricts a completion to the first argument.
-func firstOnly(f cobra.CompletionFunc) cobra.CompletionFunc {
+// FirstOnly restricts a completion to the first argument.
+func FirstOnly(f cobra.CompletionFunc) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if len(args) > 0 {
 			return nil, cobra.ShellCompDirectiveNoFileComp
@@ -22,8 +22,8 @@ func firstOnly(f cobra.CompletionFunc) cobra.CompletionFunc {
 	}
 }
 
-// completeScenario offers the IDs that begin with the word, or else files.
-var completeScenario = firstOnly(completeScenarios)
+// CompleteScenario offers the IDs that begin with the word, or else files.
+var CompleteScenario = FirstOnly(completeScenarios)
 
 // completeScenarios is completeScenario for any number of arguments.
 func completeScenarios(_ *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
@@ -39,8 +39,8 @@ func completeScenarios(_ *cobra.Command, _ []string, word string) ([]cobra.Compl
 	return out, cobra.ShellCompDirectiveDefault
 }
 
-// completeVariant offers the variants of the scenario that is the argument, and its phases where they can be shown.
-func completeVariant(cmd *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
+// CompleteVariant offers the variants of the scenario that is the argument, and its phases where they can be shown.
+func CompleteVariant(cmd *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var out []cobra.Completion
 	if sc, ok := argument(args); ok {
 		out = slicex.Map(sc.Variants, func(v script.Variant) string { return v.Name.Text })
@@ -79,14 +79,14 @@ func argument(args []string) (*script.Scenario, bool) {
 	if len(args) == 0 {
 		return nil, false
 	}
-	sc, err := openScenario(args[0])
+	sc, err := OpenScenario(args[0])
 	return sc, err == nil
 }
 
-// completeKinds offers the scenarios, and the kinds of lock that suit a command.
-func completeKinds(suits func(kind string) bool) cobra.CompletionFunc {
+// CompleteKinds offers the scenarios, and the kinds of lock that suit a command.
+func CompleteKinds(suits func(kind string) bool) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
-		out, directive := completeScenario(cmd, args, word)
+		out, directive := CompleteScenario(cmd, args, word)
 		for _, name := range slices.Sorted(maps.Keys(script.Kinds)) {
 			if len(args) == 0 && strings.HasPrefix(name, word) && suits(name) {
 				out = append(out, cobra.CompletionWithDesc(name, script.Kinds[name].Summary))

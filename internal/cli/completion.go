@@ -18,7 +18,7 @@ const completionExample = `  source <(lockstep completion bash)
 
 var shells = []string{"bash", "zsh", "fish", "powershell"}
 
-func (a *app) completionCommand() *cobra.Command {
+func (a *App) completionCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:       "completion bash|zsh|fish|powershell",
 		Short:     "Print a shell completion script",
@@ -27,7 +27,7 @@ func (a *app) completionCommand() *cobra.Command {
 		Args:      oneShell,
 		ValidArgs: shells,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return writeCompletion(cmd.Root(), a.out, args[0])
+			return writeCompletion(cmd.Root(), a.Out, args[0])
 		},
 	}
 }

@@ -16,7 +16,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
 
-const databaseFlag = "--database"
+// DatabaseFlag is the flag that names a real database.
+const DatabaseFlag = "--database"
 
 const databaseLong = `
 
@@ -26,9 +27,9 @@ user, so use only files that you trust.`
 
 // addDatabase gives a command the flag --database. It connects before the command runs, and drops the
 // scratch databases afterwards, even if a signal has ended the command.
-func (a *app) addDatabase(cmd *cobra.Command) {
+func (a *App) addDatabase(cmd *cobra.Command) {
 	url := cmd.Flags().String("database", "", "run the file's SQL on the server at `URL`")
-	completeFunc(cmd, "database", cobra.NoFileCompletions)
+	CompleteFunc(cmd, "database", cobra.NoFileCompletions)
 	cmd.Long += databaseLong
 	run := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -43,12 +44,12 @@ func (a *app) addDatabase(cmd *cobra.Command) {
 		}
 		defer func() {
 			if err := server.Close(); err != nil {
-				a.warn(err)
+				a.Warn(err)
 			}
 		}()
-		a.notice(realdb.Warning)
+		a.Notice(realdb.Warning)
 		if left := server.Leftovers(); left != "" {
-			a.notice(left)
+			a.Notice(left)
 		}
 		cmd.SetContext(realdb.With(ctx, server))
 		return run(cmd, args)
@@ -68,29 +69,29 @@ func untilHangUp(ctx context.Context) (context.Context, context.CancelFunc) {
 func connectFor(ctx context.Context, url string, names []string) (*realdb.Server, error) {
 	store, err := realdb.StoreOf(url)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", databaseFlag, err)
+		return nil, fmt.Errorf("%s: %w", DatabaseFlag, err)
 	}
 	if len(names) == 0 {
-		return nil, fmt.Errorf("%s needs a file with SQL", databaseFlag)
+		return nil, fmt.Errorf("%s needs a file with SQL", DatabaseFlag)
 	}
 	for _, name := range names {
 		_, isKind := script.Kinds[name]
-		if sc, err := openScenario(name); err == nil && !isKind && scenarios.Misfit(sc, store) != "" {
-			return nil, fmt.Errorf("%s: %s %s", databaseFlag, script.Printable(name), scenarios.Misfit(sc, store))
-		} else if isKind || isRecording(name) {
-			return nil, fmt.Errorf("%s needs a file with SQL, and %s is none", databaseFlag, script.Printable(name))
+		if sc, err := OpenScenario(name); err == nil && !isKind && scenarios.Misfit(sc, store) != "" {
+			return nil, fmt.Errorf("%s: %s %s", DatabaseFlag, script.Printable(name), scenarios.Misfit(sc, store))
+		} else if isKind || IsRecording(name) {
+			return nil, fmt.Errorf("%s needs a file with SQL, and %s is none", DatabaseFlag, script.Printable(name))
 		}
 	}
 	return realdb.Connect(ctx, url)
 }
 
-// hideDatabase returns the arguments with the word URL in place of the value of --database.
-func hideDatabase(args []string) []string {
+// HideDatabase returns the arguments with the word URL in place of the value of --database.
+func HideDatabase(args []string) []string {
 	out := slices.Clone(args)
 	for i, arg := range args {
-		if strings.HasPrefix(arg, databaseFlag+"=") {
-			out[i] = databaseFlag + "=URL"
-		} else if i > 0 && args[i-1] == databaseFlag {
+		if strings.HasPrefix(arg, DatabaseFlag+"=") {
+			out[i] = DatabaseFlag + "=URL"
+		} else if i > 0 && args[i-1] == DatabaseFlag {
 			out[i] = "URL"
 		}
 	}

@@ -42,9 +42,9 @@ const demoExample = `  lockstep demo redis
   lockstep demo row postgres://user@localhost/app
   lockstep demo postgres://user@localhost/app --ttl 5s --plain`
 
-func (a *app) demoCommand() *cobra.Command {
+func (a *App) demoCommand() *cobra.Command {
 	const maxWorkers = 500
-	o := demo.Options{Workers: 8, Duration: 5 * time.Second, Out: a.out, Warn: a.warn}
+	o := demo.Options{Workers: 8, Duration: 5 * time.Second, Out: a.Out, Warn: a.Warn}
 	var plain bool
 	cmd := &cobra.Command{
 		Use:               "demo NAME|URL",
@@ -52,8 +52,8 @@ func (a *app) demoCommand() *cobra.Command {
 		Long:              demoLong,
 		Example:           demoExample,
 		Args:              oneBackend,
-		Annotations:       map[string]string{takesURL: "yes"},
-		ValidArgsFunction: firstOnly(cobra.FixedCompletions(backend.Names(), cobra.ShellCompDirectiveNoFileComp)),
+		Annotations:       map[string]string{TakesURL: "yes"},
+		ValidArgsFunction: FirstOnly(cobra.FixedCompletions(backend.Names(), cobra.ShellCompDirectiveNoFileComp)),
 	}
 	cmd.Flags().Func("workers", "run `N` workers, 1 to 500 (default 8)", countUpTo(maxWorkers, &o.Workers))
 	cmd.Flags().Func("duration", "run for this `TIME`, such as 10s (default 5s)", positiveDuration(&o.Duration))
@@ -61,14 +61,14 @@ func (a *app) demoCommand() *cobra.Command {
 	cmd.Flags().BoolVar(&o.NoLock, "no-lock", false, "run without the lock to see updates get lost")
 	cmd.Flags().BoolVar(&plain, "plain", false, "print plain lines instead of the live view")
 	for _, name := range []string{"workers", "duration", "ttl"} {
-		completeFunc(cmd, name, cobra.NoFileCompletions)
+		CompleteFunc(cmd, name, cobra.NoFileCompletions)
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		o.Target, o.Row = args[len(args)-1], isRowAndURL(args)
-		o.Live = !plain && a.terminal()
+		o.Live = !plain && a.Terminal()
 		ctx, cancel := context.WithCancel(cmd.Context())
 		defer cancel()
-		a.out.onClose = cancel
+		a.Out.OnClose = cancel
 		return runDemo(ctx, o, demo.Run)
 	}
 	return cmd
@@ -93,7 +93,7 @@ func isRowAndURL(args []string) bool {
 func runDemo(ctx context.Context, o demo.Options, run func(context.Context, demo.Options) (contest.Snapshot, error)) error {
 	result, err := run(ctx, o)
 	if text := demo.Loss(o, result); err == nil && text != "" {
-		return negativeResult(text)
+		return NegativeResult(text)
 	}
 	return err
 }

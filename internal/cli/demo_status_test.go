@@ -22,8 +22,8 @@ func TestALostUpdateUnderTheLockGivesStatus1(t *testing.T) {
 			return contest.Snapshot{Increments: 10, Value: tt.value}, tt.err
 		}
 		var stderr strings.Builder
-		a := &app{errOut: &stderr}
-		if got := a.status(t.Context(), runDemo(t.Context(), demo.Options{}, run)); got != tt.want {
+		a := &App{ErrOut: &stderr}
+		if got := a.Status(t.Context(), runDemo(t.Context(), demo.Options{}, run)); got != tt.want {
 			t.Errorf("%+v: status %d, stderr %q", tt, got, &stderr)
 		}
 	}

@@ -19,18 +19,18 @@ import (
 
 // commandDriver implements [Driver] for one command.
 type commandDriver struct {
-	*app
+	*App
 	*driverFlags
 }
 
 // Run implements [Driver].
-func (d commandDriver) Run(ctx context.Context, name string, r runRequest) (*script.Scenario, []*runner.Result, error) {
-	return d.runOnDriver(ctx, name, driverRequest{runRequest: r, driverFlags: d.driverFlags})
+func (d commandDriver) Run(ctx context.Context, name string, r RunRequest) (*script.Scenario, []*runner.Result, error) {
+	return d.runOnDriver(ctx, name, driverRequest{RunRequest: r, driverFlags: d.driverFlags})
 }
 
 // Play implements [Driver].
-func (d commandDriver) Play(ctx context.Context, name string, r runRequest, opts tui.Options) error {
-	return d.playOnDriver(ctx, name, driverRequest{runRequest: r, driverFlags: d.driverFlags, first: true}, opts)
+func (d commandDriver) Play(ctx context.Context, name string, r RunRequest, opts tui.Options) error {
+	return d.playOnDriver(ctx, name, driverRequest{RunRequest: r, driverFlags: d.driverFlags, first: true}, opts)
 }
 
 // splitDriverOutput is [Extras.Message].
@@ -43,19 +43,19 @@ func splitDriverOutput(err error, lang i18n.Lang) (message, output string) {
 }
 
 // withDriver calls use with the lock behind the command, and returns when no process of it is
-// left. It must not run [promptly], which would let lockstep exit before that.
-func (a *app) withDriver(ctx context.Context, d *driverFlags, lang i18n.Lang, use func(*ownlock.Lock) error) (err error) {
+// left. It must not run [Promptly], which would let lockstep exit before that.
+func (a *App) withDriver(ctx context.Context, d *driverFlags, lang i18n.Lang, use func(*ownlock.Lock) error) (err error) {
 	defer func() {
 		if err != nil { // the signal has killed the drivers
 			err = cmp.Or(ctx.Err(), err)
 		}
 	}()
 	for _, flag := range d.strays {
-		a.notice(i18n.Sprintf("%s goes to the driver: lockstep's own flags come before --",
+		a.Notice(i18n.Sprintf("%s goes to the driver: lockstep's own flags come before --",
 			"%s 传给了驱动程序：lockstep 自己的选项要写在 -- 前面", flag).In(lang))
 	}
-	a.progress(i18n.Sprintf("Starting %s", "正在启动 %s", d.name()).In(lang))
-	defer a.progress("")
+	a.Progress(i18n.Sprintf("Starting %s", "正在启动 %s", d.name()).In(lang))
+	defer a.Progress("")
 	host, err := process.New(ctx, d.command)
 	if err != nil {
 		return err
@@ -117,9 +117,9 @@ func checkTokens(v *swaplock.Variant, own *ownlock.Lock) error {
 
 // openForDriver opens a scenario, and says why a recording takes no driver.
 func openForDriver(name string) (*script.Scenario, error) {
-	if isRecording(name) {
+	if IsRecording(name) {
 		return nil, i18n.Errorf("a recorded run cannot run again: leave out -- COMMAND, or name the .scn file",
 			"运行记录不能重新运行：请去掉 -- COMMAND，或改用 .scn 文件")
 	}
-	return openScenario(name)
+	return OpenScenario(name)
 }

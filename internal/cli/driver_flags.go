@@ -30,7 +30,7 @@ type driverFlags struct {
 func addDriver(cmd *cobra.Command) *driverFlags {
 	d := &driverFlags{}
 	cmd.Flags().StringVar(&d.Key, "key", "", "the driver's `KEY`, such as lock:NAME (default: detect)")
-	completeFunc(cmd, "key", cobra.NoFileCompletions)
+	CompleteFunc(cmd, "key", cobra.NoFileCompletions)
 	check, completeSubject := cmd.Args, cmd.ValidArgsFunction
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		own, err := d.split(cmd, args)
@@ -67,7 +67,7 @@ func (d *driverFlags) addForSearch(cmd *cobra.Command) {
 		return nil
 	})
 	cmd.Flags().BoolVar(&d.Renews, "renews", false, "the driver's lock promises to renew its lease")
-	complete(cmd, "store", driverhost.Stores...)
+	Complete(cmd, "store", driverhost.Stores...)
 }
 
 // Given implements [Driver].
@@ -94,10 +94,10 @@ func (d *driverFlags) split(cmd *cobra.Command, args []string) (own []string, er
 			"-- 后面要写驱动程序的启动命令，如：-- python3 driver.py")
 	}
 	switch program := d.command[0]; {
-	case strings.HasPrefix(program, "-") && !exists(program):
+	case strings.HasPrefix(program, "-") && !Exists(program):
 		return nil, i18n.Errorf("%q is no program: put lockstep's flags before --, and the driver's command after it",
 			"%q 不是程序：lockstep 的选项写在 -- 前面，驱动程序的启动命令写在后面", program)
-	case len(d.command) == 1 && strings.Contains(program, " ") && !exists(program):
+	case len(d.command) == 1 && strings.Contains(program, " ") && !Exists(program):
 		return nil, i18n.Errorf("there is no program %q: write the command after -- without quotes around it",
 			"找不到程序 %q：-- 后面的命令不要整个加引号", program)
 	}

@@ -18,52 +18,53 @@ import (
 )
 
 var (
-	// errDiffers is wrapped by the errors that mean exit status 1.
-	errDiffers = errors.New("not as expected")
-	// errInconclusive means exit status 3.
-	errInconclusive = i18n.Errorf("the search is inconclusive", "搜索尚无结论")
+	// ErrDiffers is wrapped by the errors that mean exit status 1.
+	ErrDiffers = errors.New("not as expected")
+	// ErrInconclusive means exit status 3.
+	ErrInconclusive = i18n.Errorf("the search is inconclusive", "搜索尚无结论")
 	// errReported ends a command that has printed its errors itself.
 	errReported = errors.New("reported")
 )
 
-// negativeResult is an error with exit status 1 and a message of its own.
-type negativeResult string
+// NegativeResult is an error with exit status 1 and a message of its own.
+type NegativeResult string
 
-func (e negativeResult) Error() string { return string(e) }
-func (negativeResult) Unwrap() error   { return errDiffers }
+func (e NegativeResult) Error() string { return string(e) }
+func (NegativeResult) Unwrap() error   { return ErrDiffers }
 
-// complain prints an error on one line, in the reader's language if it has one.
+// Complain prints an error on one line, in the reader's language if it has one.
 // A file with several mistakes gets a line for each.
 // A driver's last output follows its error, and so does the scenario that a puzzle's refusal ends with.
-func (a *app) complain(err error) {
+func (a *App) Complain(err error) {
 	mistakes, _ := errors.AsType[script.Errors](err)
 	if len(mistakes) > 1 {
-		fmt.Fprintf(a.errOut, "lockstep: %s: %d mistakes\n%v\n", script.Printable(mistakes[0].File), len(mistakes), mistakes)
+		fmt.Fprintf(a.ErrOut, "lockstep: %s: %d mistakes\n%v\n", script.Printable(mistakes[0].File), len(mistakes), mistakes)
 		return
 	}
-	message, output := added.Message(err, a.lang)
+	message, output := added.Message(err, a.Lang)
 	if refusal, scenario, found := strings.Cut(message, "\n\n"); found && mistakes != nil {
 		message, output = refusal, "\n\n"+escapeControls(scenario)+"\n"
 	}
-	fmt.Fprintf(a.errOut, "lockstep: %s%s\n", oneLine(redactArgs(message, a.args)), output)
+	fmt.Fprintf(a.ErrOut, "lockstep: %s%s\n", OneLine(redactArgs(message, a.Args)), output)
 }
 
-// warn reports a problem that does not change the exit status.
-func (a *app) warn(err error) { a.complain(fmt.Errorf("warning: %w", err)) }
+// Warn reports a problem that does not change the exit status.
+func (a *App) Warn(err error) { a.Complain(fmt.Errorf("warning: %w", err)) }
 
-// notice prints a remark that is no error on standard error.
-func (a *app) notice(remark any) {
-	fmt.Fprintf(a.errOut, "lockstep: notice: %s\n", oneLine(fmt.Sprint(remark)))
+// Notice prints a remark that is no error on standard error.
+func (a *App) Notice(remark any) {
+	fmt.Fprintf(a.ErrOut, "lockstep: notice: %s\n", OneLine(fmt.Sprint(remark)))
 }
 
-func noticeEach[T any](a *app, remarks []T) {
+// NoticeEach prints each remark as a notice.
+func NoticeEach[T any](a *App, remarks []T) {
 	for _, r := range remarks {
-		a.notice(r)
+		a.Notice(r)
 	}
 }
 
-// oneLine joins the lines of a message and escapes the characters that could control a terminal.
-func oneLine(msg string) string {
+// OneLine joins the lines of a message and escapes the characters that could control a terminal.
+func OneLine(msg string) string {
 	return escapeControls(strings.NewReplacer(":\n\t", ": ", "\n\t", "; ", "\n", "; ").Replace(strings.TrimSpace(msg)))
 }
 
@@ -107,7 +108,7 @@ func flagError(cmd *cobra.Command, err error) error {
 var flagName = regexp.MustCompile(`^[\w-]*`)
 
 func unknownFlag(cmd *cobra.Command, e *pflag.NotExistError) error {
-	mayHavePassword := cmd.Annotations[takesURL] != "" // as in -pSECRET or --password:SECRET
+	mayHavePassword := cmd.Annotations[TakesURL] != "" // as in -pSECRET or --password:SECRET
 	if letters := e.GetSpecifiedShortnames(); letters != "" {
 		if mayHavePassword {
 			letters = string([]rune(letters)[:1])
@@ -153,7 +154,8 @@ func commandsWith(root *cobra.Command, flag string) []string {
 	return paths
 }
 
-func unknownCommand(cmd *cobra.Command, name string) error {
+// UnknownCommand reports a name that is none of the subcommands of cmd, and suggests the nearest.
+func UnknownCommand(cmd *cobra.Command, name string) error {
 	var known []string
 	for _, c := range cmd.Commands() {
 		if c.IsAvailableCommand() {
@@ -186,10 +188,11 @@ func atMostOne(cmd *cobra.Command, args []string, what string) error {
 }
 
 func optionalScenario(cmd *cobra.Command, args []string) error {
-	return cmp.Or(refuseAddresses(cmd, args), atMostOne(cmd, args, "scenario"))
+	return cmp.Or(RefuseAddresses(cmd, args), atMostOne(cmd, args, "scenario"))
 }
 
-func oneScenario(cmd *cobra.Command, args []string) error {
+// OneScenario accepts exactly one argument, which must not be a URL.
+func OneScenario(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return fmt.Errorf("%s needs the ID of a scenario, such as redis/02, or a file", cmd.Name())
 	}

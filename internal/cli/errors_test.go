@@ -57,7 +57,7 @@ func TestVerifyQuotesOddNames(t *testing.T) {
 }
 
 func TestJoinedErrorsAreOneLine(t *testing.T) {
-	if got := oneLine(errors.Join(errors.New("one"), errors.New("two \x07")).Error()); got != `one; two \a` {
+	if got := OneLine(errors.Join(errors.New("one"), errors.New("two \x07")).Error()); got != `one; two \a` {
 		t.Errorf("got %q", got)
 	}
 }

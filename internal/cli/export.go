@@ -37,46 +37,47 @@ const exportExample = `  lockstep export redis/02
   lockstep export redis/02 --format svg{{
   lockstep export --site public mine.scn}}`
 
-const forceUsage = "also replace files that you wrote or edited"
+// ForceUsage is the help of --force.
+const ForceUsage = "also replace files that you wrote or edited"
 
 type exportFlags struct {
-	momentFlags
+	MomentFlags
 	output, format string
-	*language
+	*Language
 	writer outfile.Writer
 }
 
-func (a *app) exportCommand() *cobra.Command {
+func (a *App) exportCommand() *cobra.Command {
 	f := &exportFlags{}
 	cmd := &cobra.Command{
 		Use:               "export ID|FILE",
 		Short:             "Write a run as a web page or picture{{, or all lessons as a site}}",
 		Long:              exportLong,
 		Example:           exportExample,
-		Args:              refuseAddresses,
-		ValidArgsFunction: completeScenario,
+		Args:              RefuseAddresses,
+		ValidArgsFunction: CompleteScenario,
 	}
-	f.add(cmd)
-	f.language = &a.language
-	cmd.Flags().VarP(outputPath{&f.output}, "output", "o", "`FILE` or folder to write to; - is standard output")
+	f.Add(cmd)
+	f.Language = &a.Language
+	cmd.Flags().VarP(OutputPath{&f.output}, "output", "o", "`FILE` or folder to write to; - is standard output")
 	cmd.Flags().StringVar(&f.format, "format", "", "`FORMAT`: "+strings.Join(exportFormatNames(), ", ")+" (default: by -o)")
-	cmd.Flags().BoolVar(&f.writer.Force, "force", false, forceUsage)
-	complete(cmd, "format", exportFormatNames()...)
+	cmd.Flags().BoolVar(&f.writer.Force, "force", false, ForceUsage)
+	Complete(cmd, "format", exportFormatNames()...)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := oneScenario(cmd, args); err != nil {
+		if err := OneScenario(cmd, args); err != nil {
 			return err
 		}
 		return a.export(cmd.Context(), args[0], f)
 	}
-	return interruptible(cmd)
+	return Interruptible(cmd)
 }
 
-func (a *app) export(ctx context.Context, name string, f *exportFlags) error {
+func (a *App) export(ctx context.Context, name string, f *exportFlags) error {
 	format, err := chooseFormat(f.format, f.output)
 	if err != nil {
 		return err
 	}
-	s, err := a.openSubject(ctx, name, &f.momentFlags)
+	s, err := a.OpenSubject(ctx, name, &f.MomentFlags)
 	if err != nil {
 		return err
 	}
@@ -85,7 +86,7 @@ func (a *app) export(ctx context.Context, name string, f *exportFlags) error {
 		return err
 	}
 	if f.output == "-" {
-		_, err := content.WriteTo(a.out)
+		_, err := content.WriteTo(a.Out)
 		return err
 	}
 	path, err := exportPath(s, f.output, format.ext)
@@ -95,11 +96,11 @@ func (a *app) export(ctx context.Context, name string, f *exportFlags) error {
 	if err := f.writer.Write(path, content.Bytes()); err != nil {
 		return err
 	}
-	return a.printf(i18n.New("Wrote %s (%d KB).\n", "已写入 %s（%d KB）。\n").In(f.lang), script.Printable(path), (content.Len()+999)/1000)
+	return a.Printf(i18n.New("Wrote %s (%d KB).\n", "已写入 %s（%d KB）。\n").In(f.Lang), script.Printable(path), (content.Len()+999)/1000)
 }
 
 // exportPath returns the file to write, given the value of -o. It is never the subject's own.
-func exportPath(s *subject, output, ext string) (string, error) {
+func exportPath(s *Subject, output, ext string) (string, error) {
 	path := cmp.Or(output, ".")
 	if info, err := os.Stat(path); err == nil && info.IsDir() || os.IsPathSeparator(path[len(path)-1]) {
 		stem := strings.TrimSuffix(s.Name(), filepath.Ext(s.Name()))

@@ -16,7 +16,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
-type renderer func(context.Context, io.Writer, *subject, *exportFlags) error
+type renderer func(context.Context, io.Writer, *Subject, *exportFlags) error
 
 type exportFormat struct {
 	name, ext string
@@ -53,41 +53,41 @@ func chooseFormat(name, output string) (exportFormat, error) {
 	return exportFormat{}, fmt.Errorf("unknown format %q: --format takes %s", name, strings.Join(exportFormatNames(), ", "))
 }
 
-func renderPage(ctx context.Context, w io.Writer, s *subject, f *exportFlags) error {
+func renderPage(ctx context.Context, w io.Writer, s *Subject, f *exportFlags) error {
 	p, err := runpage.Build(ctx, s.Source)
 	if err != nil {
 		return err
 	}
-	setup := s.setup
-	setup.Variant = f.variant // without one, the page chooses
-	opts, err := p.Show(ctx, setup, f.at)
+	setup := s.Setup
+	setup.Variant = f.Variant // without one, the page chooses
+	opts, err := p.Show(ctx, setup, f.At)
 	if err != nil {
 		return err
 	}
-	opts.Lang = f.pageLang()
+	opts.Lang = f.PageLang()
 	return p.Write(w, opts)
 }
 
 // renderPicture returns a renderer that draws the one run which the flags name.
 func renderPicture(draw func(io.Writer, picture.Selection) error) renderer {
-	return func(ctx context.Context, w io.Writer, s *subject, f *exportFlags) (err error) {
+	return func(ctx context.Context, w io.Writer, s *Subject, f *exportFlags) (err error) {
 		var v runpage.Variant
 		switch {
 		case s.isPhase:
 			v, err = s.phaseRun(ctx)
-		case s.setup.Change.IsZero():
-			v.Recording, err = s.Library.Open(ctx, s.ID, s.setup.Variant)
+		case s.Setup.Change.IsZero():
+			v.Recording, err = s.Library.Open(ctx, s.ID, s.Setup.Variant)
 		default:
-			v, err = s.Try(ctx, s.setup)
+			v, err = s.Try(ctx, s.Setup)
 		}
 		if err != nil {
 			return err
 		}
-		lang := f.lang
+		lang := f.Lang
 		lesson, _ := s.Lesson(lang)
 		label := cmp.Or(v.Label.In(lang), catalog.LabelIn(lesson, v.Recording.Trace.Header().Variant))
 		return draw(w, picture.Selection{
-			ID: s.Name(), Title: lesson.Title, Variant: label, Recording: v.Recording, Lang: lang, At: f.at,
+			ID: s.Name(), Title: lesson.Title, Variant: label, Recording: v.Recording, Lang: lang, At: f.At,
 		})
 	}
 }

@@ -19,20 +19,20 @@ import (
 )
 
 // addSite gives the command export the flag --site.
-func (a *app) addSite(export *cobra.Command) {
+func (a *App) addSite(export *cobra.Command) {
 	var dir string
-	export.Flags().Var(outputPath{path: &dir}, "site", "write the whole site into the folder `DIR`")
-	completeFunc(export, "site", cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs))
+	export.Flags().Var(OutputPath{Path: &dir}, "site", "write the whole site into the folder `DIR`")
+	CompleteFunc(export, "site", cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs))
 	run := export.RunE
 	export.RunE = func(cmd *cobra.Command, args []string) error {
 		if !cmd.Flags().Changed("site") {
 			return run(cmd, args)
 		}
-		return promptly(cmd.Context(), func() error { return a.exportSite(cmd, args, dir) })
+		return Promptly(cmd.Context(), func() error { return a.exportSite(cmd, args, dir) })
 	}
 }
 
-func (a *app) exportSite(cmd *cobra.Command, names []string, dir string) error {
+func (a *App) exportSite(cmd *cobra.Command, names []string, dir string) error {
 	force, err := cmd.Flags().GetBool("force")
 	if err != nil {
 		return err
@@ -41,26 +41,26 @@ func (a *app) exportSite(cmd *cobra.Command, names []string, dir string) error {
 	if name := slicex.Find(forOneRun, cmd.Flags().Changed); name != "" {
 		return fmt.Errorf("--%s applies to a single page, not to --site", name)
 	}
-	if err := checkFolder("--site", dir); err != nil {
+	if err := CheckFolder("--site", dir); err != nil {
 		return err
 	}
 	own, err := a.openFiles(cmd.Context(), names)
 	if err != nil {
 		return err
 	}
-	s, err := site.New(site.Config{Own: own, Lang: a.pageLang()})
+	s, err := site.New(site.Config{Own: own, Lang: a.PageLang()})
 	if err != nil {
 		return err
 	}
 	defer garbage.CollectRarely(siteMemory(len(own) > 0))()
-	progress, finish := a.progressLine(i18n.New("Building the site: %d of %d files", "正在生成站点：%d/%d 个文件").In(a.lang))
+	progress, finish := a.progressLine(i18n.New("Building the site: %d of %d files", "正在生成站点：%d/%d 个文件").In(a.Lang))
 	err = s.Write(cmd.Context(), dir, outfile.Writer{Force: force}, progress)
 	finish()
 	if err != nil {
 		return err
 	}
 	wrote := i18n.New("Wrote %d files. Open %s in a browser.\n", "已写入 %d 个文件。请用浏览器打开 %s。\n")
-	return a.printf(wrote.In(a.lang), len(s.Paths()), script.Printable(filepath.Join(dir, site.Index)))
+	return a.Printf(wrote.In(a.Lang), len(s.Paths()), script.Printable(filepath.Join(dir, site.Index)))
 }
 
 // siteMemory returns the bytes with which a site's workers need not collect garbage often.
@@ -74,10 +74,10 @@ func siteMemory(withOwnFiles bool) int64 {
 }
 
 // openFiles opens each file once. A folder stands for the scenario files below it.
-func (a *app) openFiles(ctx context.Context, names []string) (own []runpage.Source, err error) {
+func (a *App) openFiles(ctx context.Context, names []string) (own []runpage.Source, err error) {
 	seen := map[string]bool{}
 	for _, name := range names {
-		if _, err := resolveID(name); err == nil && !scenarios.IsFile(name) {
+		if _, err := ResolveID(name); err == nil && !scenarios.IsFile(name) {
 			return nil, fmt.Errorf("%s is a lesson or an incident, and a site has all of them: name only files of your own", name)
 		}
 		files, problems := scenarios.Files(name)
@@ -89,7 +89,7 @@ func (a *app) openFiles(ctx context.Context, names []string) (own []runpage.Sour
 				continue
 			}
 			seen[filepath.Clean(file)] = true
-			s, err := a.openSubject(ctx, file, &momentFlags{})
+			s, err := a.OpenSubject(ctx, file, &MomentFlags{})
 			if err != nil {
 				return nil, err
 			}
@@ -100,13 +100,13 @@ func (a *app) openFiles(ctx context.Context, names []string) (own []runpage.Sour
 }
 
 // progressLine counts on standard error: in place on a terminal, and otherwise once for each fifth.
-func (a *app) progressLine(format string) (progress func(done, total int), finish func()) {
-	if canRedraw(a.errOut) {
-		return func(done, total int) { fmt.Fprintf(a.errOut, "\r"+format, done, total) }, func() { a.progress("") }
+func (a *App) progressLine(format string) (progress func(done, total int), finish func()) {
+	if CanRedraw(a.ErrOut) {
+		return func(done, total int) { fmt.Fprintf(a.ErrOut, "\r"+format, done, total) }, func() { a.Progress("") }
 	}
 	return func(done, total int) {
 		if done == 1 || 5*done/total > 5*(done-1)/total {
-			fmt.Fprintf(a.errOut, format+"\n", done, total)
+			fmt.Fprintf(a.ErrOut, format+"\n", done, total)
 		}
 	}, func() {}
 }

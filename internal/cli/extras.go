@@ -19,7 +19,7 @@ import (
 // Extras is what the extras add to the program. Every field must be set.
 type Extras struct {
 	// Commands returns further commands, and may add flags to those of the core, which are keyed by name.
-	Commands func(a *app, core map[string]*cobra.Command) []*cobra.Command
+	Commands func(a *App, core map[string]*cobra.Command) []*cobra.Command
 	// Content completes a new library, and returns what the views can show of it.
 	Content func(*library.Library) *catalog.Content
 	// Session adds to the content of a terminal session. Call end afterwards; it returns a text to print.
@@ -27,7 +27,7 @@ type Extras struct {
 	// IsChinese reports whether a query asks for an answer in Chinese.
 	IsChinese func(query string) bool
 	// AddDriver lets a command take "-- COMMAND". It may return nil.
-	AddDriver func(*app, *cobra.Command) Driver
+	AddDriver func(*App, *cobra.Command) Driver
 	// Message returns the text of an error and, apart from it, any output of a driver that the error quotes.
 	Message func(error, i18n.Lang) (message, output string)
 
@@ -45,7 +45,7 @@ type ExtraScenarios struct {
 	// Open returns the scenario of a run of the matrix or of a real library.
 	Open func(name string) (*script.Scenario, error)
 	// Recorded returns the shipped runs of a real library, and checks the flags against them.
-	Recorded func(name string, m *momentFlags) (*subject, error)
+	Recorded func(name string, m *MomentFlags) (*Subject, error)
 	// Puzzle returns an incident with its puzzle lines.
 	Puzzle func(id string, lang i18n.Lang) (*script.Scenario, error)
 	// Source returns an incident's file.
@@ -79,9 +79,9 @@ type Driver interface {
 	// Given reports whether the command line names a driver. The other methods need one.
 	Given() bool
 	// Run returns at least one run of a scenario on the driver's lock.
-	Run(ctx context.Context, name string, r runRequest) (*script.Scenario, []*runner.Result, error)
+	Run(ctx context.Context, name string, r RunRequest) (*script.Scenario, []*runner.Result, error)
 	// Play opens one such run in the player.
-	Play(ctx context.Context, name string, r runRequest, opts tui.Options) error
+	Play(ctx context.Context, name string, r RunRequest, opts tui.Options) error
 }
 
 var (

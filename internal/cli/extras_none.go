@@ -17,17 +17,17 @@ import (
 // coreAlone returns extras that add nothing. The flags --if and --set are then missing, so no run has a change.
 func coreAlone() Extras {
 	return Extras{
-		Commands:  func(*app, map[string]*cobra.Command) []*cobra.Command { return nil },
+		Commands:  func(*App, map[string]*cobra.Command) []*cobra.Command { return nil },
 		Content:   func(lib *library.Library) *catalog.Content { return &catalog.Content{Library: lib} },
 		Session:   func(runpage.Source) func() (string, error) { return func() (string, error) { return "", nil } },
 		IsChinese: func(string) bool { return false },
-		AddDriver: func(*app, *cobra.Command) Driver { return nil },
+		AddDriver: func(*App, *cobra.Command) Driver { return nil },
 		Message:   func(err error, lang i18n.Lang) (string, string) { return i18n.Message(err, lang), "" },
 		Scenarios: ExtraScenarios{
 			Incidents:    func() []string { return nil },
 			Resolve:      func(string) (string, error) { return "", nil },
 			Open:         func(string) (*script.Scenario, error) { return nil, nil },
-			Recorded:     func(string, *momentFlags) (*subject, error) { return nil, nil },
+			Recorded:     func(string, *MomentFlags) (*Subject, error) { return nil, nil },
 			Puzzle:       func(string, i18n.Lang) (*script.Scenario, error) { return nil, nil },
 			Source:       func(string, i18n.Lang) string { return "" },
 			Introduction: func(string, i18n.Lang) string { return "" },

@@ -13,58 +13,59 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// language is the language of the output: the locale's, unless --lang is given.
-type language struct {
-	lang      i18n.Lang
-	langGiven bool
+// Language is the language of the output: the locale's, unless --lang is given.
+type Language struct {
+	Lang      i18n.Lang
+	LangGiven bool
 }
 
 // addLang adds --lang to all commands.
-func (l *language) addLang(root *cobra.Command) {
+func (l *Language) addLang(root *cobra.Command) {
 	const usage = "show text in `LANG`: en or zh (default: your locale)"
 	root.PersistentFlags().Func("lang", usage, func(name string) (err error) {
-		l.lang, err = lessons.ParseLang(name)
-		l.langGiven = true
+		l.Lang, err = lessons.ParseLang(name)
+		l.LangGiven = true
 		return err
 	})
-	complete(root, "lang", "en\tEnglish", "zh\t简体中文")
+	Complete(root, "lang", "en\tEnglish", "zh\t简体中文")
 }
 
-// pageLang returns the language of web pages, or "" without the flag, so that the browser chooses.
-func (l *language) pageLang() i18n.Lang {
-	if l.langGiven {
-		return l.lang
+// PageLang returns the language of web pages, or "" without the flag, so that the browser chooses.
+func (l *Language) PageLang() i18n.Lang {
+	if l.LangGiven {
+		return l.Lang
 	}
 	return ""
 }
 
-// formatFlag is the form of the output. It implements pflag.Value.
-type formatFlag string
+// FormatFlag is the form of the output. It implements pflag.Value.
+type FormatFlag string
 
 // The forms of output.
 const (
-	formatText formatFlag = "text"
-	formatJSON formatFlag = "json"
+	formatText FormatFlag = "text"
+	FormatJSON FormatFlag = "json"
 )
 
-func (f *formatFlag) String() string { return string(*f) }
+func (f *FormatFlag) String() string { return string(*f) }
 
-func (f *formatFlag) Type() string { return "format" }
+func (f *FormatFlag) Type() string { return "format" }
 
-func (f *formatFlag) Set(s string) error {
-	known := []string{string(formatText), string(formatJSON)}
+func (f *FormatFlag) Set(s string) error {
+	known := []string{string(formatText), string(FormatJSON)}
 	if !slices.Contains(known, s) {
 		return unknown("format", s, known)
 	}
-	*f = formatFlag(s)
+	*f = FormatFlag(s)
 	return nil
 }
 
-func addFormat(cmd *cobra.Command) *formatFlag {
+// AddFormat gives a command the flag --format.
+func AddFormat(cmd *cobra.Command) *FormatFlag {
 	f := formatText
 	cmd.Flags().Var(&f, "format", "output `FORMAT`: text or json (default text)")
 	cmd.Flags().Lookup("format").DefValue = "" // pflag would add it in English
-	complete(cmd, "format", string(formatText), string(formatJSON))
+	Complete(cmd, "format", string(formatText), string(FormatJSON))
 	return &f
 }
 
@@ -87,12 +88,13 @@ func (s settings) add(arg string) error {
 	return nil
 }
 
-// complete offers fixed values for a flag. A description may follow each after a tab.
-func complete(cmd *cobra.Command, flag string, values ...cobra.Completion) {
-	completeFunc(cmd, flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
+// Complete offers fixed values for a flag. A description may follow each after a tab.
+func Complete(cmd *cobra.Command, flag string, values ...cobra.Completion) {
+	CompleteFunc(cmd, flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
 }
 
-func completeFunc(cmd *cobra.Command, flag string, f cobra.CompletionFunc) {
+// CompleteFunc registers the completion of a flag. It panics if the flag is missing or has one.
+func CompleteFunc(cmd *cobra.Command, flag string, f cobra.CompletionFunc) {
 	if err := cmd.RegisterFlagCompletionFunc(flag, f); err != nil {
 		panic(fmt.Sprintf("completion of --%s: %v", flag, err)) // the flag is missing or registered twice
 	}

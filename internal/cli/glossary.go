@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
-func (a *app) glossaryCommand() *cobra.Command {
+func (a *App) glossaryCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "glossary [TERM]",
 		Short:   "Explain the terms used in the lessons",
@@ -25,18 +25,18 @@ func (a *app) glossaryCommand() *cobra.Command {
 		if len(args) > 0 {
 			return a.explain(strings.Join(args, " "))
 		}
-		page, err := lessons.GlossaryPage(a.lang)
+		page, err := lessons.GlossaryPage(a.Lang)
 		if err != nil {
 			return err
 		}
-		return a.printf("%s\n", page)
+		return a.Printf("%s\n", page)
 	}
 	return cmd
 }
 
 // explain prints one term, by its ID or by any of its names.
-func (a *app) explain(term string) error {
-	lang := a.answerLang(term)
+func (a *App) explain(term string) error {
+	lang := a.AnswerLang(term)
 	terms, err := lessons.Glossary(lang)
 	if err != nil {
 		return err
@@ -47,7 +47,7 @@ func (a *app) explain(term string) error {
 		return a.missingText(i18n.New("no term %.80q in the glossary", "术语表里没有 %.80q"), term, ids)
 	}
 	t := slicex.Find(terms, func(t catalog.Term) bool { return t.ID == id })
-	return a.printf("## %s\n\n%s\n", t.Name, t.Text)
+	return a.Printf("## %s\n\n%s\n", t.Name, t.Text)
 }
 
 func termIDs(lang i18n.Lang) []string {

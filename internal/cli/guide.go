@@ -25,7 +25,7 @@ const guideExample = `  lockstep guide
   lockstep guide how does the watchdog work
   lockstep guide --matrix}}`
 
-func (a *app) guideCommand() *cobra.Command {
+func (a *App) guideCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:               "guide [ID...{{|WORDS...}}]",
 		Short:             "Find the right lock for your case, or an interview answer",
@@ -37,19 +37,19 @@ func (a *app) guideCommand() *cobra.Command {
 		if len(args) > 0 {
 			return a.printGuidePages(strings.Join(args, " "))
 		}
-		page, err := lessons.GuidePage(a.lang)
+		page, err := lessons.GuidePage(a.Lang)
 		if err != nil {
 			return err
 		}
-		return a.printf("%s\n", page)
+		return a.Printf("%s\n", page)
 	}
 	return cmd
 }
 
 // printGuidePages prints the pages of the guide or the interview questions that were asked for, with the
 // commands that lead on. It prints nothing if one of them is unknown.
-func (a *app) printGuidePages(typed string) error {
-	pages := builtIn().Guide(a.answerLang(typed))
+func (a *App) printGuidePages(typed string) error {
+	pages := builtIn().Guide(a.AnswerLang(typed))
 	ids := slicex.Map(pages, func(q catalog.Question) string { return q.ID })
 	var texts []string
 	for _, request := range guideRequests(typed, ids) {
@@ -58,9 +58,9 @@ func (a *app) printGuidePages(typed string) error {
 			return a.missingText(i18n.New("the guide has nothing on %.80q", "指南里没有 %.80q"), request, ids)
 		}
 		page := slicex.Find(pages, func(q catalog.Question) bool { return q.ID == id })
-		texts = append(texts, guideText(page, a.langArgument(typed)))
+		texts = append(texts, guideText(page, a.LangArgument(typed)))
 	}
-	return a.printf("%s", strings.Join(texts, "\n"))
+	return a.Printf("%s", strings.Join(texts, "\n"))
 }
 
 // questionPrefix begins the ID of every interview question.

@@ -9,7 +9,7 @@ import (
 )
 
 // addMatrix gives the command guide the flag --matrix, and ends the whole guide with a pointer to it.
-func (a *app) addMatrix(guide *cobra.Command) {
+func (a *App) addMatrix(guide *cobra.Command) {
 	wantMatrix := guide.Flags().Bool("matrix", false, "print only the table of which fault breaks which lock")
 	run := guide.RunE
 	guide.RunE = func(cmd *cobra.Command, args []string) error {
@@ -17,11 +17,11 @@ func (a *app) addMatrix(guide *cobra.Command) {
 		case *wantMatrix && len(args) > 0:
 			return fmt.Errorf("--matrix takes no argument: %q", args[0])
 		case *wantMatrix:
-			return a.printf("%s", matrix.Plain(a.lang))
+			return a.Printf("%s", matrix.Plain(a.Lang))
 		}
 		if err := run(cmd, args); err != nil || len(args) > 0 {
 			return err
 		}
-		return a.printf("\n## %s\n\n- %s → lockstep guide --matrix\n", matrix.Title.In(a.lang), matrix.Invitation.In(a.lang))
+		return a.Printf("\n## %s\n\n- %s → lockstep guide --matrix\n", matrix.Title.In(a.Lang), matrix.Invitation.In(a.Lang))
 	}
 }

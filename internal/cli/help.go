@@ -11,11 +11,11 @@ import (
 )
 
 // setHelp makes the help follow the language, and keeps the error from writing it, which cobra would only print.
-func (a *app) setHelp(root *cobra.Command) {
+func (a *App) setHelp(root *cobra.Command) {
 	write := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
 		plainSwitches(cmd)
-		if a.lang == i18n.Chinese {
+		if a.Lang == i18n.Chinese {
 			a.helpErr = translateHelp(cmd)
 			if a.helpErr != nil {
 				return
@@ -24,7 +24,7 @@ func (a *app) setHelp(root *cobra.Command) {
 		var text bytes.Buffer
 		cmd.SetOut(&text)
 		write(cmd, args)
-		a.helpErr = a.printf("%s", text.String())
+		a.helpErr = a.Printf("%s", text.String())
 	})
 }
 
@@ -36,7 +36,7 @@ func helpCommand() *cobra.Command {
 			found, rest, err := cmd.Root().Find(args)
 			switch {
 			case err != nil || found == cmd.Root() && len(rest) > 0:
-				return unknownCommand(cmd.Root(), args[0])
+				return UnknownCommand(cmd.Root(), args[0])
 			case len(rest) > 0:
 				return fmt.Errorf("help takes one command: %q is too much", rest[0])
 			}

@@ -14,8 +14,8 @@ import (
 //go:embed help_zh.yaml
 var chineseHelpFile []byte
 
-// chineseClasses is the annotation whose value replaces {classes} in a command's Chinese help.
-const chineseClasses = "classes in Chinese"
+// ChineseClasses is the annotation whose value replaces {classes} in a command's Chinese help.
+const ChineseClasses = "classes in Chinese"
 
 // chineseHelp is the content of help_zh.yaml.
 type chineseHelp struct {
@@ -38,7 +38,7 @@ func translateHelp(cmd *cobra.Command) error {
 	if own.Long == "" {
 		return nil
 	}
-	cmd.Long = strings.ReplaceAll(own.Long, "{classes}", cmd.Annotations[chineseClasses])
+	cmd.Long = strings.ReplaceAll(own.Long, "{classes}", cmd.Annotations[ChineseClasses])
 	cmd.Example = cmp.Or(own.Example, cmd.Example)
 	fitHelp(cmd)
 	for _, sub := range cmd.Commands() {

@@ -10,10 +10,10 @@ import (
 // grace is how long a command may take to notice a signal.
 const grace = 500 * time.Millisecond
 
-// promptly runs work and returns soon after ctx has ended, even if work is blocked,
+// Promptly runs work and returns soon after ctx has ended, even if work is blocked,
 // for example on a pipe that nobody reads. The process then exits without it, so
 // work must not own the terminal.
-func promptly(ctx context.Context, work func() error) error {
+func Promptly(ctx context.Context, work func() error) error {
 	done := make(chan error, 1)
 	go func() { done <- work() }()
 	select {
@@ -29,11 +29,11 @@ func promptly(ctx context.Context, work func() error) error {
 	}
 }
 
-// interruptible makes a command run [promptly].
-func interruptible(cmd *cobra.Command) *cobra.Command {
+// Interruptible makes a command run [Promptly].
+func Interruptible(cmd *cobra.Command) *cobra.Command {
 	run := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return promptly(cmd.Context(), func() error { return run(cmd, args) })
+		return Promptly(cmd.Context(), func() error { return run(cmd, args) })
 	}
 	return cmd
 }

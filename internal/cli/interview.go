@@ -57,7 +57,7 @@ const leastSeed, seedRange = 100_000, 900_000
 
 func newSeed() uint64 { return leastSeed + rand.Uint64N(seedRange) }
 
-func (a *app) interviewCommand() *cobra.Command {
+func (a *App) interviewCommand() *cobra.Command {
 	f := &trainingFlags{}
 	cmd := &cobra.Command{
 		Use:               "interview [junior|senior|java|PLAN]",
@@ -65,12 +65,12 @@ func (a *app) interviewCommand() *cobra.Command {
 		Long:              interviewLong,
 		Example:           interviewExample,
 		Args:              func(cmd *cobra.Command, args []string) error { return atMostOne(cmd, args, "plan") },
-		ValidArgsFunction: firstOnly(cobra.FixedCompletions(planner.Interviews(), cobra.ShellCompDirectiveDefault)),
+		ValidArgsFunction: FirstOnly(cobra.FixedCompletions(planner.Interviews(), cobra.ShellCompDirectiveDefault)),
 	}
 	f.add(cmd, "write the pages into the folder `DIR`")
 	seed := cmd.Flags().String("seed", "", "draw the same numbers as before, from this `NUMBER`")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		r := interviewRequest{plan: append(args, "senior")[0], lang: a.lang, seed: newSeed(), dir: f.dir, writer: f.writer}
+		r := interviewRequest{plan: append(args, "senior")[0], lang: a.Lang, seed: newSeed(), dir: f.dir, writer: f.writer}
 		if cmd.Flags().Changed("seed") {
 			var err error
 			if r.seed, err = strconv.ParseUint(*seed, 10, 64); err != nil {
@@ -87,20 +87,20 @@ func (a *app) interviewCommand() *cobra.Command {
 		case err != nil:
 			return err
 		case f.plan:
-			return a.printf("%s", src)
+			return a.Printf("%s", src)
 		}
 		plan.Solver = a.solver()
 		in, err := plan.Interview(cmd.Context(), r.lang, r.seed)
-		a.progress("")
+		a.Progress("")
 		if err != nil {
 			return err
 		}
-		noticeEach(a, in.Notices)
+		NoticeEach(a, in.Notices)
 		report, err := r.write(cmd.Context(), in)
 		if err != nil {
 			return err
 		}
-		return a.printf("%s", report)
+		return a.Printf("%s", report)
 	}
 	return cmd
 }

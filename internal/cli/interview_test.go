@@ -16,7 +16,7 @@ import (
 func TestInterview_fromTheStartScreen(t *testing.T) {
 	t.Chdir(t.TempDir())
 	var report string
-	a := &app{out: &pipeWriter{w: io.Discard}, errOut: io.Discard, language: language{lang: i18n.English}, terminal: func() bool { return true }}
+	a := &App{Out: &PipeWriter{W: io.Discard}, ErrOut: io.Discard, Language: Language{Lang: i18n.English}, Terminal: func() bool { return true }}
 	a.show = func(ctx context.Context, _ *catalog.Content, opts tui.Options) (err error) {
 		report, err = opts.Interviewer.WriteInterview(ctx, "junior", i18n.English)
 		return err

@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
-func (a *app) lessonsCommand() *cobra.Command {
+func (a *App) lessonsCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "lessons",
 		Short: "List the lessons",
@@ -23,17 +23,17 @@ func (a *app) lessonsCommand() *cobra.Command {
 		Example: "  lockstep lessons\n  lockstep lessons --lang zh\n  lockstep lessons --format json",
 		Args:    noArgs,
 	}
-	format := addFormat(cmd)
+	format := AddFormat(cmd)
 	cmd.RunE = func(*cobra.Command, []string) error {
-		if *format == formatJSON {
-			return a.encodeLessons(a.lang)
+		if *format == FormatJSON {
+			return a.encodeLessons(a.Lang)
 		}
-		return a.listLessons(a.lang)
+		return a.listLessons(a.Lang)
 	}
 	return cmd
 }
 
-func (a *app) listLessons(lang i18n.Lang) error {
+func (a *App) listLessons(lang i18n.Lang) error {
 	chapters := builtIn().Chapters(lang)
 	width := 0
 	for _, c := range chapters {
@@ -54,7 +54,7 @@ func (a *app) listLessons(lang i18n.Lang) error {
 			}
 		}
 	}
-	return a.printf("%s", b.String())
+	return a.Printf("%s", b.String())
 }
 
 // lessonsVersion is the version of the JSON below. It grows when a field changes
@@ -86,7 +86,7 @@ type (
 	}
 )
 
-func (a *app) encodeLessons(lang i18n.Lang) error {
+func (a *App) encodeLessons(lang i18n.Lang) error {
 	list := lessonList{Version: lessonsVersion, Lang: lang, Chapters: []chapterInfo{}}
 	for _, c := range builtIn().Chapters(lang) {
 		chapter := chapterInfo{Title: c.Title, Lessons: []lessonInfo{}}
@@ -100,7 +100,7 @@ func (a *app) encodeLessons(lang i18n.Lang) error {
 		}
 		list.Chapters = append(list.Chapters, chapter)
 	}
-	enc := json.NewEncoder(a.out)
+	enc := json.NewEncoder(a.Out)
 	enc.SetEscapeHTML(false)
 	enc.SetIndent("", "  ")
 	return enc.Encode(list)

@@ -81,6 +81,6 @@ func TestLessonsJSON(t *testing.T) {
 
 // opensByNumber reports whether a lesson has the number that opens it, or 0 if no number does.
 func opensByNumber(id string, number int) bool {
-	opened, _ := resolveID(strconv.Itoa(number))
+	opened, _ := ResolveID(strconv.Itoa(number))
 	return opened == id || number == 0 && !slices.Contains(manifest.Numbered(), id)
 }

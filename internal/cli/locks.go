@@ -54,43 +54,43 @@ var resultTexts = map[freeResult]i18n.Text{
 
 // inspection is one run of the locks command.
 type inspection struct {
-	*app
+	*App
 	inspector lock.Inspector
 	report    lockReport
 	lang      i18n.Lang
-	format    formatFlag
+	format    FormatFlag
 	free, yes bool
 	only      []string      // values of the holders to free; empty means all
 	answers   *bufio.Reader // nil without a terminal
 }
 
-func (a *app) locksCommand() *cobra.Command {
-	in := &inspection{app: a}
+func (a *App) locksCommand() *cobra.Command {
+	in := &inspection{App: a}
 	cmd := &cobra.Command{
 		Use:               "locks URL KEY",
 		Short:             "Show who holds a real lock, or free it",
 		Long:              locksLong,
 		Example:           locksExample,
 		Args:              in.checkArgs,
-		Annotations:       map[string]string{takesURL: "yes"},
+		Annotations:       map[string]string{TakesURL: "yes"},
 		ValidArgsFunction: cobra.NoFileCompletions,
 	}
 	cmd.Flags().BoolVar(&in.free, "free", false, "take the lock from its holder, after asking")
 	cmd.Flags().BoolVar(&in.yes, "yes", false, "with --free: do not ask")
 	cmd.Flags().StringArrayVar(&in.only, "holder", nil, "with --free: only the holder with `VALUE` (repeatable)")
-	completeFunc(cmd, "holder", cobra.NoFileCompletions)
-	format := addFormat(cmd)
+	CompleteFunc(cmd, "holder", cobra.NoFileCompletions)
+	format := AddFormat(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		in.format, in.lang = *format, a.lang
-		if isTerminal(a.in) {
-			in.answers = bufio.NewReader(a.in)
+		in.format, in.lang = *format, a.Lang
+		if isTerminal(a.In) {
+			in.answers = bufio.NewReader(a.In)
 		}
 		return a.withInspector(cmd.Context(), args[0], func(server string, i lock.Inspector) error {
 			in.inspector = i
 			return in.run(cmd.Context(), server, args[1])
 		})
 	}
-	return interruptible(cmd)
+	return Interruptible(cmd)
 }
 
 // checkArgs never quotes an argument, since any of them may contain a password.
@@ -115,8 +115,8 @@ func (in *inspection) run(ctx context.Context, server, key string) error {
 	if err = in.say(in.report.text(in.lang)); err == nil && in.free && len(in.report.Holders) > 0 {
 		err = in.freeHolders(ctx)
 	}
-	if in.format == formatJSON {
-		return errors.Join(err, in.report.encode(in.out))
+	if in.format == FormatJSON {
+		return errors.Join(err, in.report.encode(in.Out))
 	}
 	return err
 }
@@ -125,9 +125,9 @@ func (in *inspection) run(ctx context.Context, server, key string) error {
 func (in *inspection) say(text string) (err error) {
 	switch {
 	case in.format == formatText:
-		_, err = io.WriteString(in.out, text)
+		_, err = io.WriteString(in.Out, text)
 	case in.free && !in.yes && in.answers != nil:
-		_, err = io.WriteString(in.errOut, text)
+		_, err = io.WriteString(in.ErrOut, text)
 	}
 	return err
 }
@@ -150,7 +150,7 @@ func (in *inspection) freeHolders(ctx context.Context) error {
 		}
 	}
 	if left > 0 {
-		return negativeResult(i18n.Plural(left, "holder") + " not freed")
+		return NegativeResult(i18n.Plural(left, "holder") + " not freed")
 	}
 	return nil
 }
@@ -173,7 +173,7 @@ func (in *inspection) chosen() (holders []*holderReport, err error) {
 			return h.Value == value || script.Printable(h.Value) == value
 		})
 		if i < 0 {
-			return nil, negativeResult(fmt.Sprintf("nothing freed: no holder has the value %q", value))
+			return nil, NegativeResult(fmt.Sprintf("nothing freed: no holder has the value %q", value))
 		}
 		holders = append(holders, all[i])
 	}
@@ -198,7 +198,7 @@ func (in *inspection) freeHolder(ctx context.Context, h lock.Holder) (freeResult
 // ask reports whether the user answers with a complete line that says yes. If ctx
 // ends first, the read stays behind until the process exits.
 func (in *inspection) ask(ctx context.Context, question string) (bool, error) {
-	if _, err := io.WriteString(in.errOut, question); err != nil {
+	if _, err := io.WriteString(in.ErrOut, question); err != nil {
 		return false, err
 	}
 	lines := make(chan string, 1)
@@ -212,7 +212,7 @@ func (in *inspection) ask(ctx context.Context, question string) (bool, error) {
 	case <-ctx.Done():
 	}
 	if !strings.HasSuffix(line, "\n") {
-		fmt.Fprintln(in.errOut)
+		fmt.Fprintln(in.ErrOut)
 		return false, ctx.Err()
 	}
 	return slices.Contains([]string{"y", "yes", "是"}, strings.ToLower(strings.TrimSpace(line))), ctx.Err()

@@ -18,7 +18,7 @@ import (
 
 // withInspector connects to a server for the duration of use, which also gets the
 // server's name without credentials.
-func (a *app) withInspector(ctx context.Context, rawURL string, use func(server string, i lock.Inspector) error) error {
+func (a *App) withInspector(ctx context.Context, rawURL string, use func(server string, i lock.Inspector) error) error {
 	rawURL, err := readOnlyURL(rawURL)
 	if err != nil {
 		return err
@@ -26,7 +26,7 @@ func (a *app) withInspector(ctx context.Context, rawURL string, use func(server 
 	b, client, err := connectTo(ctx, rawURL)
 	if refusal := err; errors.Is(refusal, lock.ErrUnsafeServer) {
 		if b, client, err = connectTo(ctx, acceptingLosses(rawURL)); err == nil {
-			a.warn(refusal)
+			a.Warn(refusal)
 		}
 	}
 	if err != nil {
@@ -34,7 +34,7 @@ func (a *app) withInspector(ctx context.Context, rawURL string, use func(server 
 	}
 	defer b.Close() // it holds nothing, so a failure changes no result
 	if b.Warning != nil {
-		a.warn(b.Warning)
+		a.Warn(b.Warning)
 	}
 	inspector, ok := client.(lock.Inspector)
 	if !ok {

@@ -73,13 +73,13 @@ func TestLocks_free(t *testing.T) {
 			var stdout, stderr strings.Builder
 			server := &listedHolders{ids: strings.Fields(tt.holders)}
 			in := &inspection{
-				app: &app{out: &pipeWriter{w: &stdout}, errOut: &stderr}, inspector: server,
-				lang: i18n.English, format: formatJSON, free: true, yes: tt.yes, only: strings.Fields(tt.only),
+				App: &App{Out: &PipeWriter{W: &stdout}, ErrOut: &stderr}, inspector: server,
+				lang: i18n.English, format: FormatJSON, free: true, yes: tt.yes, only: strings.Fields(tt.only),
 			}
 			if tt.typed != "" {
 				in.answers = bufio.NewReader(strings.NewReader(tt.typed))
 			}
-			status := in.status(t.Context(), in.run(t.Context(), "server", "key"))
+			status := in.Status(t.Context(), in.run(t.Context(), "server", "key"))
 			var results []string
 			for _, h := range decodeLock(t, output{stdout: stdout.String()}).Holders {
 				results = append(results, string(h.Result))

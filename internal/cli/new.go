@@ -37,7 +37,7 @@ var newIncident = i18n.New(
 	"\n想用自己的 SQL 重放线上问题，可以从事故案例改起（见 docs/incidents.md）：\n\n  %s\n",
 ).With("lockstep show incidents/unlock-before-commit > incident.scn")
 
-func (a *app) newCommand() *cobra.Command {
+func (a *App) newCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "new [FILE]",
 		Short:   "Start a scenario of your own",
@@ -46,16 +46,16 @@ func (a *app) newCommand() *cobra.Command {
 		Args:    optionalScenario,
 	}
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
-		path, err := writeStarter(args, a.lang)
+		path, err := writeStarter(args, a.Lang)
 		if err != nil {
 			return err
 		}
 		play := catalog.Command(catalog.Setup{Lesson: path}, "")
-		written := fmt.Sprintf(newWritten.In(a.lang), script.Printable(path), play)
+		written := fmt.Sprintf(newWritten.In(a.Lang), script.Printable(path), play)
 		if hasExtras {
-			written += newIncident.In(a.lang)
+			written += newIncident.In(a.Lang)
 		}
-		return a.printf("%s", written)
+		return a.Printf("%s", written)
 	}
 	return cmd
 }

@@ -21,25 +21,25 @@ func isTerminal(stream any) bool {
 	return ok && term.IsTerminal(f.Fd())
 }
 
-// canRedraw reports whether w is a terminal that understands escape sequences.
-func canRedraw(w io.Writer) bool { return isTerminal(w) && os.Getenv("TERM") != "dumb" }
+// CanRedraw reports whether w is a terminal that understands escape sequences.
+func CanRedraw(w io.Writer) bool { return isTerminal(w) && os.Getenv("TERM") != "dumb" }
 
-// progress replaces the last line of standard error, if that is a terminal. An empty text erases it.
-func (a *app) progress(text string) {
-	if canRedraw(a.errOut) {
-		fmt.Fprint(a.errOut, eraseLine, text)
+// Progress replaces the last line of standard error, if that is a terminal. An empty text erases it.
+func (a *App) Progress(text string) {
+	if CanRedraw(a.ErrOut) {
+		fmt.Fprint(a.ErrOut, eraseLine, text)
 	}
 }
 
-// pipeWriter drops output without an error once its reader has gone, as in "lockstep lessons | head".
-type pipeWriter struct {
-	w       io.Writer
+// PipeWriter drops output without an error once its reader has gone, as in "lockstep lessons | head".
+type PipeWriter struct {
+	W       io.Writer
 	closed  bool
-	onClose func() // optional
+	OnClose func() // optional
 	ascii   bool   // replace typographic signs; a write must not end within a character
 }
 
-func (s *pipeWriter) Write(p []byte) (int, error) {
+func (s *PipeWriter) Write(p []byte) (int, error) {
 	if s.closed {
 		return len(p), nil
 	}
@@ -47,21 +47,22 @@ func (s *pipeWriter) Write(p []byte) (int, error) {
 	if s.ascii {
 		text = []byte(tui.ASCII(string(p)))
 	}
-	n, err := s.w.Write(text)
+	n, err := s.W.Write(text)
 	switch {
 	case err == nil:
 		return len(p), nil
 	case errors.Is(err, syscall.EPIPE) || errors.Is(err, io.ErrClosedPipe):
 		s.closed = true
-		if s.onClose != nil {
-			s.onClose()
+		if s.OnClose != nil {
+			s.OnClose()
 		}
 		return len(p), nil
 	}
 	return min(n, len(p)), script.FileError("standard output", err)
 }
 
-func (a *app) printf(format string, args ...any) error {
-	_, err := fmt.Fprintf(a.out, format, args...)
+// Printf writes to standard output.
+func (a *App) Printf(format string, args ...any) error {
+	_, err := fmt.Fprintf(a.Out, format, args...)
 	return err
 }

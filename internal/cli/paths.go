@@ -7,14 +7,14 @@ import (
 	"path/filepath"
 )
 
-// outputPath is a flag that names a file or folder to write. It expands a leading ~, which
+// OutputPath is a flag that names a file or folder to write. It expands a leading ~, which
 // shells leave alone in --output=~/x; otherwise a folder named ~ would be created.
-type outputPath struct{ path *string }
+type OutputPath struct{ Path *string }
 
-func (o outputPath) String() string { return *o.path }
-func (outputPath) Type() string     { return "string" }
+func (o OutputPath) String() string { return *o.Path }
+func (OutputPath) Type() string     { return "string" }
 
-func (o outputPath) Set(text string) error {
+func (o OutputPath) Set(text string) error {
 	if text == "~" || len(text) > 1 && text[0] == '~' && os.IsPathSeparator(text[1]) {
 		home, err := os.UserHomeDir()
 		if err != nil {
@@ -22,13 +22,13 @@ func (o outputPath) Set(text string) error {
 		}
 		text = home + text[1:]
 	}
-	*o.path = text
+	*o.Path = text
 	return nil
 }
 
-// checkFolder refuses a flag's value if it looks like another flag, or if it or a folder above it
+// CheckFolder refuses a flag's value if it looks like another flag, or if it or a folder above it
 // is a file or a link that leads nowhere.
-func checkFolder(flag, dir string) error {
+func CheckFolder(flag, dir string) error {
 	if dir == "" || dir[0] == '-' {
 		return fmt.Errorf("%s needs the folder to write to, not %q", flag, dir)
 	}

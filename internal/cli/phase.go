@@ -34,97 +34,97 @@ func phaseNames(src runpage.Source) (names []string) {
 
 // namesPhase reports whether --variant is one of phases. Released commands name the fix and the patches
 // of duels that lack them, so it changes those to the phase before.
-func (m *momentFlags) namesPhase(phases []string) bool {
+func (m *MomentFlags) namesPhase(phases []string) bool {
 	if !slices.Contains(phases, catalog.AttackPhase) {
-		return slices.Contains(phases, m.variant)
+		return slices.Contains(phases, m.Variant)
 	}
-	if m.variant == catalog.FixPhase && !slices.Contains(phases, m.variant) {
-		m.variant = catalog.PatchPhase
+	if m.Variant == catalog.FixPhase && !slices.Contains(phases, m.Variant) {
+		m.Variant = catalog.PatchPhase
 	}
-	if m.variant == catalog.PatchPhase && !slices.Contains(phases, m.variant) {
-		m.variant = catalog.AttackPhase
+	if m.Variant == catalog.PatchPhase && !slices.Contains(phases, m.Variant) {
+		m.Variant = catalog.AttackPhase
 	}
-	return slices.Contains(phases, m.variant)
+	return slices.Contains(phases, m.Variant)
 }
 
 // checkVariant reports a --variant that is neither a variant nor one of phases, and lists both.
 // Without phases, it leaves the check to the runner.
-func (m *momentFlags) checkVariant(sc *script.Scenario, phases []string) error {
-	if len(phases) == 0 || m.variant == "" || sc.Variant(m.variant) != nil || m.namesPhase(phases) {
+func (m *MomentFlags) checkVariant(sc *script.Scenario, phases []string) error {
+	if len(phases) == 0 || m.Variant == "" || sc.Variant(m.Variant) != nil || m.namesPhase(phases) {
 		return nil
 	}
 	return fmt.Errorf("%w\n--variant also takes a part of the route: %s%s",
-		runner.Settings{Scenario: sc, Variant: m.variant}.Check(), strings.Join(phases, ", "), suggest.DidYouMean(m.variant, phases))
+		runner.Settings{Scenario: sc, Variant: m.Variant}.Check(), strings.Join(phases, ", "), suggest.DidYouMean(m.Variant, phases))
 }
 
 // phaseSubject returns a lesson that opens at the phase which --variant names.
-func phaseSubject(src runpage.Source, lib *library.Library, m *momentFlags, asked string) (*subject, error) {
-	if m.at != "" || !m.change().IsZero() {
+func phaseSubject(src runpage.Source, lib *library.Library, m *MomentFlags, asked string) (*Subject, error) {
+	if m.At != "" || !m.Change().IsZero() {
 		return nil, fmt.Errorf("%q is a part of the lesson's route: %s a variant, such as %s",
-			m.variant, forThisProgram("--at{{, --if and --set}} need"), src.Scenario.Variants[0].Name.Text)
+			m.Variant, forThisProgram("--at{{, --if and --set}} need"), src.Scenario.Variants[0].Name.Text)
 	}
-	setup := catalog.Setup{Lesson: src.ID, Variant: m.variant}
-	return &subject{Source: src, setup: setup, lib: lib, isPhase: true, asked: asked}, nil
+	setup := catalog.Setup{Lesson: src.ID, Variant: m.Variant}
+	return &Subject{Source: src, Setup: setup, Lib: lib, isPhase: true, asked: asked}, nil
 }
 
 // namesRun reports whether --variant names a run of a lesson's round; see [catalog.RunName].
-func namesRun(lesson string, m *momentFlags) bool {
-	round, _, ok := catalog.ParseRunName(m.variant)
+func namesRun(lesson string, m *MomentFlags) bool {
+	round, _, ok := catalog.ParseRunName(m.Variant)
 	_, isWin := catalog.ParseWinName(round)
 	return ok && (isWin || !scenarios.IsFile(lesson))
 }
 
 // printRoundRun prints the run that [namesRun], with any change.
-func (a *app) printRoundRun(ctx context.Context, lesson string, r runRequest) error {
-	s, err := findDuelRun(lesson, r.moment)
+func (a *App) printRoundRun(ctx context.Context, lesson string, r RunRequest) error {
+	s, err := findDuelRun(lesson, r.Moment)
 	if err != nil {
 		return err
 	}
-	round, position, _ := catalog.ParseRunName(r.moment.variant)
+	round, position, _ := catalog.ParseRunName(r.Moment.Variant)
 	sc, err := s.rounds.RoundScenario(ctx, s.ID, round, position)
 	if err != nil {
 		return err
 	}
-	m := *r.moment
-	m.variant = round
-	results, err := a.runVariants(ctx, sc, &m, r.seed)
+	m := *r.Moment
+	m.Variant = round
+	results, err := a.runVariants(ctx, sc, &m, r.Seed)
 	if err != nil {
 		return err
 	}
-	return transcript.WriteAll(a.out, results, textOptions(r.lang, m.at))
+	return transcript.WriteAll(a.Out, results, textOptions(r.Lang, m.At))
 }
 
 // findDuelRun returns a lesson that opens at the duel's run which --variant names, with any change.
 // The player writes such commands for a what-if in a duel.
-func findDuelRun(name string, m *momentFlags) (*subject, error) {
+func findDuelRun(name string, m *MomentFlags) (*Subject, error) {
 	sc, err := openAsAsked(name, m)
 	if err != nil {
 		return nil, err
 	}
 	src, lib := sourceOf(name, sc)
-	setup := catalog.Setup{Lesson: sc.ID, Variant: m.variant, Change: m.change()}
+	setup := catalog.Setup{Lesson: sc.ID, Variant: m.Variant, Change: m.Change()}
 	if err := added.WhatIf.CheckRound(context.Background(), lib, setup); err != nil {
 		return nil, err
 	}
-	return &subject{Source: src, setup: setup, rounds: lib}, nil
+	return &Subject{Source: src, Setup: setup, rounds: lib}, nil
 }
 
 // printPhase prints the phase that --variant names.
-func (a *app) printPhase(ctx context.Context, s *subject, lang i18n.Lang) error {
+func (a *App) printPhase(ctx context.Context, s *Subject, lang i18n.Lang) error {
 	m, err := s.Library.Activities(ctx, s.ID)
 	if err != nil {
 		return err
 	}
-	return transcript.WritePhase(a.out, m, s.setup.Variant, lang)
+	return transcript.WritePhase(a.Out, m, s.Setup.Variant, lang)
 }
 
 // phaseRun returns the run that makes the point of the subject's phase. It fails for a phase without a run.
-func (s *subject) phaseRun(ctx context.Context) (runpage.Variant, error) {
+func (s *Subject) phaseRun(ctx context.Context) (runpage.Variant, error) {
 	m, err := s.Library.Activities(ctx, s.ID)
 	if err != nil {
 		return runpage.Variant{}, err
 	}
-	name := s.setup.Variant
+	name := s.Setup.Variant
 	if name == catalog.AttackPhase {
 		name = m.BreakingRound()
 	}
@@ -133,7 +133,7 @@ func (s *subject) phaseRun(ctx context.Context) (runpage.Variant, error) {
 		r = holds
 	}
 	if r == nil {
-		return runpage.Variant{}, fmt.Errorf("%q has no run to draw: export it with --format html", s.setup.Variant)
+		return runpage.Variant{}, fmt.Errorf("%q has no run to draw: export it with --format html", s.Setup.Variant)
 	}
 	return runpage.Variant{Label: r.Label, Recording: r.Positions[r.Shown].Recording}, nil
 }

@@ -64,11 +64,11 @@ func TestExport_drawsAPuzzlesRuns(t *testing.T) {
 }
 
 func TestFindDuelRun(t *testing.T) {
-	s, err := findDuelRun("redis/02", &momentFlags{variant: "move@1", faults: []string{"crash B at 400ms"}})
-	if err != nil || s.setup.Variant != "move@1" || len(s.setup.Change.If) != 1 {
+	s, err := findDuelRun("redis/02", &MomentFlags{Variant: "move@1", Faults: []string{"crash B at 400ms"}})
+	if err != nil || s.Setup.Variant != "move@1" || len(s.Setup.Change.If) != 1 {
 		t.Errorf("got %+v, %v", s, err)
 	}
-	for _, m := range []momentFlags{{variant: "move@99"}, {variant: "move@1", faults: []string{"nonsense"}}} {
+	for _, m := range []MomentFlags{{Variant: "move@99"}, {Variant: "move@1", Faults: []string{"nonsense"}}} {
 		if _, err := findDuelRun("redis/02", &m); err == nil {
 			t.Errorf("%+v is accepted", m)
 		}

@@ -41,38 +41,38 @@ const playExample = `  lockstep play redis/02
   lockstep play mine.scn{{
   lockstep play redis/05 --variant watchdog-crash -- python3 driver.py}}`
 
-func (a *app) playCommand() *cobra.Command {
-	var m momentFlags
+func (a *App) playCommand() *cobra.Command {
+	var m MomentFlags
 	var plain bool
 	cmd := &cobra.Command{
 		Use:               "play ID|FILE [flags]{{ [-- COMMAND...]}}",
 		Short:             "Step through a lesson, or a scenario of your own",
 		Long:              playLong,
 		Example:           playExample,
-		Args:              oneScenario,
-		ValidArgsFunction: completeScenario,
+		Args:              OneScenario,
+		ValidArgsFunction: CompleteScenario,
 	}
-	m.add(cmd)
+	m.Add(cmd)
 	cmd.Flags().BoolVar(&plain, "plain", false, "print plain text instead of opening the player")
 	screen, d := addScreenFlags(cmd), added.AddDriver(a, cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		opts := a.screenOptions(screen)
-		switch r := (runRequest{driver: d, moment: &m, lang: a.lang}); {
+		opts := a.ScreenOptions(screen)
+		switch r := (RunRequest{driver: d, Moment: &m, Lang: a.Lang}); {
 		case plain:
 			return a.printLesson(cmd.Context(), args[0], r)
 		case r.onDriver():
 			return d.Play(cmd.Context(), args[0], r, opts)
 		}
-		return a.play(cmd.Context(), args[0], &m, opts)
+		return a.Play(cmd.Context(), args[0], &m, opts)
 	}
 	return cmd
 }
 
-// play opens the player. It checks the names first, so that mistakes appear on the
+// Play opens the player. It checks the names first, so that mistakes appear on the
 // command line.
-func (a *app) play(ctx context.Context, name string, m *momentFlags, opts tui.Options) error {
-	m.puzzleLang = a.lang
-	find := findSubject
+func (a *App) Play(ctx context.Context, name string, m *MomentFlags, opts tui.Options) error {
+	m.puzzleLang = a.Lang
+	find := FindSubject
 	if namesRun(name, m) {
 		find = findDuelRun
 	}
@@ -83,61 +83,61 @@ func (a *app) play(ctx context.Context, name string, m *momentFlags, opts tui.Op
 	if err := added.Scenarios.CheckServer(ctx, s.ID); err != nil {
 		return err
 	}
-	if !a.terminal() {
+	if !a.Terminal() {
 		return fmt.Errorf("the player needs a terminal: lockstep play %s --plain tells the same as text", shell.Path(name))
 	}
 	if err := a.prepare(ctx, s, m); err != nil {
 		return err
 	}
-	opts.Lesson, opts.Variant, opts.At = s.ID, m.variant, m.at // without a variant, the route decides
-	if !s.setup.Change.IsZero() {
-		opts.Changes = &s.setup.Change
+	opts.Lesson, opts.Variant, opts.At = s.ID, m.Variant, m.At // without a variant, the route decides
+	if !s.Setup.Change.IsZero() {
+		opts.Changes = &s.Setup.Change
 	}
-	return a.showSession(ctx, s.Source, opts)
+	return a.ShowSession(ctx, s.Source, opts)
 }
 
 // printLesson prints a lesson as text, with one variant or all of them.
-func (a *app) printLesson(ctx context.Context, name string, r runRequest) error {
+func (a *App) printLesson(ctx context.Context, name string, r RunRequest) error {
 	if r.onDriver() { // the lesson's text is about the replaced lock
 		return a.printRuns(ctx, name, r, func(_ *script.Scenario, results []*runner.Result) error {
-			return transcript.WriteAll(a.out, results, textOptions(r.lang, r.moment.at))
+			return transcript.WriteAll(a.Out, results, textOptions(r.Lang, r.Moment.At))
 		})
 	}
-	return promptly(ctx, func() error {
-		if namesRun(name, r.moment) {
+	return Promptly(ctx, func() error {
+		if namesRun(name, r.Moment) {
 			return a.printRoundRun(ctx, name, r)
 		}
-		s, err := findSubject(name, r.moment)
+		s, err := FindSubject(name, r.Moment)
 		switch {
 		case err != nil:
 			return err
 		case s.recorded != nil:
-			return a.writeRecording(s, r.moment, r.lang)
-		case s.write != nil:
-			return s.write(a.out, r.lang)
+			return a.writeRecording(s, r.Moment, r.Lang)
+		case s.Write != nil:
+			return s.Write(a.Out, r.Lang)
 		case s.isPhase:
-			return a.printPhase(ctx, s, r.lang)
+			return a.printPhase(ctx, s, r.Lang)
 		}
 		return a.printScenario(ctx, s.Scenario, r)
 	})
 }
 
 // printScenario runs a scenario, and prints the runs with its lesson's text. It fails if they are not as expected.
-func (a *app) printScenario(ctx context.Context, sc *script.Scenario, r runRequest) error {
-	results, err := a.runVariants(ctx, sc, r.moment, r.seed)
+func (a *App) printScenario(ctx context.Context, sc *script.Scenario, r RunRequest) error {
+	results, err := a.runVariants(ctx, sc, r.Moment, r.Seed)
 	if err != nil {
 		return err
 	}
-	if text := added.Scenarios.Introduction(sc.ID, r.lang); text != "" {
-		if err := a.printf("%s\n\n", text); err != nil {
+	if text := added.Scenarios.Introduction(sc.ID, r.Lang); text != "" {
+		if err := a.Printf("%s\n\n", text); err != nil {
 			return err
 		}
 	}
-	lesson, err := lessonOf(sc, r.lang)
+	lesson, err := lessonOf(sc, r.Lang)
 	if err != nil {
 		return err
 	}
-	opts := textOptions(r.lang, r.moment.at)
+	opts := textOptions(r.Lang, r.Moment.At)
 	opts.Lesson, opts.Content = lesson, builtIn()
-	return cmp.Or(transcript.WriteLesson(ctx, a.out, results, opts), verdict(sc, results))
+	return cmp.Or(transcript.WriteLesson(ctx, a.Out, results, opts), verdict(sc, results))
 }

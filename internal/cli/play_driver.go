@@ -15,8 +15,8 @@ import (
 )
 
 // playOnDriver runs one variant on a driver, ends the driver, and opens the run as a recording.
-func (a *app) playOnDriver(ctx context.Context, name string, r driverRequest, opts tui.Options) error {
-	if !a.terminal() {
+func (a *App) playOnDriver(ctx context.Context, name string, r driverRequest, opts tui.Options) error {
+	if !a.Terminal() {
 		return i18n.Errorf("the player needs a terminal: --plain, before --, tells the same as text",
 			"播放器需要终端：在 -- 前面加上 --plain，可以输出纯文本")
 	}
@@ -31,11 +31,11 @@ func (a *app) playOnDriver(ctx context.Context, name string, r driverRequest, op
 	lib := extras.WithRecording(file, run)
 	lib.Lab = onDriver{
 		Lab:    lib.Lab,
-		setup:  catalog.Setup{Lesson: name, Variant: result.Variant, Change: r.moment.change()},
+		setup:  catalog.Setup{Lesson: name, Variant: result.Variant, Change: r.Moment.Change()},
 		suffix: r.suffix(),
 	}
-	opts.Lesson, opts.At = library.RecordedID, r.moment.at
-	return a.showSession(ctx, runpage.Source{Library: lib, ID: library.RecordedID, File: file}, opts)
+	opts.Lesson, opts.At = library.RecordedID, r.Moment.At
+	return a.ShowSession(ctx, runpage.Source{Library: lib, ID: library.RecordedID, File: file}, opts)
 }
 
 // onDriver is the lab of a recorded run that was made on a driver, and has no file.

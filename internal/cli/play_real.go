@@ -15,7 +15,7 @@ import (
 )
 
 // realSubject is [ExtraScenarios.Recorded].
-func realSubject(name string, m *momentFlags) (*subject, error) {
+func realSubject(name string, m *MomentFlags) (*Subject, error) {
 	s := reallib.Find(name)
 	if s == nil {
 		return nil, nil
@@ -24,33 +24,33 @@ func realSubject(name string, m *momentFlags) (*subject, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &subject{
+	return &Subject{
 		Source: runpage.Source{Library: extras.Content(nil), ID: s.ID},
-		setup:  catalog.Setup{Lesson: s.ID, Variant: r.Variant},
-		write:  func(w io.Writer, lang i18n.Lang) error { return writeReal(w, s, m, lang) },
+		Setup:  catalog.Setup{Lesson: s.ID, Variant: r.Variant},
+		Write:  func(w io.Writer, lang i18n.Lang) error { return writeReal(w, s, m, lang) },
 	}, nil
 }
 
 // realRun checks the flags against the shipped runs of a real library, and returns the one they name.
-func realRun(s *reallib.Story, m *momentFlags) (*runner.Result, error) {
-	if !m.change().IsZero() {
+func realRun(s *reallib.Story, m *MomentFlags) (*runner.Result, error) {
+	if !m.Change().IsZero() {
 		return nil, fmt.Errorf("%s is a recording of %s: to change it, add -- COMMAND with the library's driver (docs/drivers.md)", s.ID, s.Library)
 	}
-	r, err := s.Run(m.variant)
+	r, err := s.Run(m.Variant)
 	if err != nil {
 		return nil, err
 	}
-	return r, m.checkAt(r.Trace)
+	return r, m.CheckAt(r.Trace)
 }
 
 // writeReal writes one variant or all of them, with their narration.
-func writeReal(w io.Writer, s *reallib.Story, m *momentFlags, lang i18n.Lang) error {
+func writeReal(w io.Writer, s *reallib.Story, m *MomentFlags, lang i18n.Lang) error {
 	first, err := realRun(s, m)
 	if err != nil {
 		return err
 	}
 	runs := []*runner.Result{first}
-	if m.variant == "" && m.at == "" {
+	if m.Variant == "" && m.At == "" {
 		for _, v := range first.Scenario.Variants[1:] {
 			r, err := s.Run(v.Name.Text)
 			if err != nil {
@@ -71,5 +71,5 @@ func writeReal(w io.Writer, s *reallib.Story, m *momentFlags, lang i18n.Lang) er
 		s.Question.In(lang), s.Intro.In(lang), s.Summary.In(lang)); err != nil {
 		return err
 	}
-	return transcript.WriteAll(w, runs, transcript.Options{Lang: lang, At: m.at})
+	return transcript.WriteAll(w, runs, transcript.Options{Lang: lang, At: m.At})
 }

@@ -13,25 +13,26 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-func isRecording(name string) bool { return strings.EqualFold(filepath.Ext(name), ".json") }
+// IsRecording reports whether a name is that of a recorded run.
+func IsRecording(name string) bool { return strings.EqualFold(filepath.Ext(name), ".json") }
 
 // openRecording reads a recorded run. The variant must be empty or the recorded one.
-func openRecording(path string, m *momentFlags) (*recording.Stored, error) {
-	if !m.change().IsZero() {
+func openRecording(path string, m *MomentFlags) (*recording.Stored, error) {
+	if !m.Change().IsZero() {
 		return nil, added.WhatIf.ErrRecorded
 	}
 	r, err := recording.ReadFile(path)
 	if err != nil {
 		return nil, err
 	}
-	if variant := m.variant; variant != "" && variant != r.Trace.Header().Variant {
+	if variant := m.Variant; variant != "" && variant != r.Trace.Header().Variant {
 		return nil, fmt.Errorf("%s has no variant %q, it has: %s", script.Printable(path), variant, r.Trace.Header().Variant)
 	}
-	return r, m.checkAt(r.Trace)
+	return r, m.CheckAt(r.Trace)
 }
 
 // writeRecording writes the run like that of a scenario without expectations.
-func (a *app) writeRecording(s *subject, m *momentFlags, lang i18n.Lang) error {
+func (a *App) writeRecording(s *Subject, m *MomentFlags, lang i18n.Lang) error {
 	r := s.recorded
 	h := r.Trace.Header()
 	sc := &script.Scenario{
@@ -39,5 +40,5 @@ func (a *app) writeRecording(s *subject, m *momentFlags, lang i18n.Lang) error {
 		Variants: []script.Variant{{Name: script.Word{Text: h.Variant}, Verdict: script.NoVerdict}},
 	}
 	result := &runner.Result{Scenario: sc, Variant: h.Variant, Trace: r.Trace}
-	return transcript.Write(a.out, result, textOptions(lang, m.at))
+	return transcript.Write(a.Out, result, textOptions(lang, m.At))
 }

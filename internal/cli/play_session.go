@@ -8,8 +8,8 @@ import (
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
-// showSession opens the terminal interface on a source's library, and then prints what the extras have to say.
-func (a *app) showSession(ctx context.Context, src runpage.Source, opts tui.Options) error {
+// ShowSession opens the terminal interface on a source's library, and then prints what the extras have to say.
+func (a *App) ShowSession(ctx context.Context, src runpage.Source, opts tui.Options) error {
 	end := added.Session(src)
 	opts.Trainer, opts.Interviewer = sessionTrainings{}, sessionInterviewer{}
 	shown := a.show(ctx, src.Library, opts)
@@ -17,5 +17,5 @@ func (a *app) showSession(ctx context.Context, src runpage.Source, opts tui.Opti
 	if err := errors.Join(shown, err); err != nil || text == "" {
 		return err
 	}
-	return a.printf("%s", text)
+	return a.Printf("%s", text)
 }

@@ -21,9 +21,9 @@ import (
 func inSession(t *testing.T, use func(*catalog.Content), args ...string) string {
 	t.Helper()
 	var out bytes.Buffer
-	a := &app{
-		in: strings.NewReader(""), out: &pipeWriter{w: &out}, errOut: &out, language: language{lang: i18n.English},
-		terminal: func() bool { return true },
+	a := &App{
+		In: strings.NewReader(""), Out: &PipeWriter{W: &out}, ErrOut: &out, Language: Language{Lang: i18n.English},
+		Terminal: func() bool { return true },
 		show: func(_ context.Context, lib *catalog.Content, _ tui.Options) error {
 			use(lib)
 			return nil

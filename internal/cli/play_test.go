@@ -24,9 +24,9 @@ func onTerminal(t *testing.T, result error, args ...string) (shown, output) {
 	t.Helper()
 	var s shown
 	var stdout, stderr bytes.Buffer
-	a := &app{
-		in: strings.NewReader(""), out: &pipeWriter{w: &stdout}, errOut: &stderr, language: language{lang: i18n.English},
-		terminal: func() bool { return true },
+	a := &App{
+		In: strings.NewReader(""), Out: &PipeWriter{W: &stdout}, ErrOut: &stderr, Language: Language{Lang: i18n.English},
+		Terminal: func() bool { return true },
 		show: func(ctx context.Context, lib *catalog.Content, opts tui.Options) error {
 			s = shown{s.times + 1, lib, opts}
 			return result

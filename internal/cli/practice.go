@@ -39,7 +39,7 @@ exercise. Ctrl-C quits.
 
 Exit status: 0 if solved, 1 if not, 2 if the check cannot run.`
 
-func (a *app) practiceCommand() *cobra.Command {
+func (a *App) practiceCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "practice", Short: "Write or fix a lock, and have it checked", Long: practiceLong,
 		Example: "  lockstep practice start own --in python\n" +
@@ -47,9 +47,9 @@ func (a *app) practiceCommand() *cobra.Command {
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if len(args) > 0 {
-			return unknownCommand(cmd, args[0])
+			return UnknownCommand(cmd, args[0])
 		}
-		return a.listExercises(a.lang)
+		return a.listExercises(a.Lang)
 	}
 	var watch bool
 	check := a.exerciseCommand("check [DIR]", "Search for what breaks your lock", 0,
@@ -67,7 +67,7 @@ func (a *app) practiceCommand() *cobra.Command {
 			return a.startExercise(ctx, f, args, practice.Language(strings.ToLower(language)))
 		})
 	start.Flags().StringVar(&language, "in", "", "the `language` of your own lock: go, java or python")
-	complete(start, "in", "go", "java", "python")
+	Complete(start, "in", "go", "java", "python")
 	start.Long = practiceStartLong
 	cmd.AddCommand(start, check, a.exerciseCommand("hint [DIR]", "Open the next hint", 0, a.hintExercise))
 	return cmd
@@ -77,8 +77,8 @@ func (a *app) practiceCommand() *cobra.Command {
 type exerciseAction func(ctx context.Context, f practice.Folder, args []string) (string, error)
 
 // exerciseCommand returns a command whose argument number dirAt, from 0, is an optional folder.
-func (a *app) exerciseCommand(use, short string, dirAt int, act exerciseAction) *cobra.Command {
-	cmd := &cobra.Command{Use: use, Short: short, Args: refuseAddresses}
+func (a *App) exerciseCommand(use, short string, dirAt int, act exerciseAction) *cobra.Command {
+	cmd := &cobra.Command{Use: use, Short: short, Args: RefuseAddresses}
 	cmd.ValidArgsFunction = func(_ *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if len(args) == dirAt {
 			return nil, cobra.ShellCompDirectiveFilterDirs
@@ -87,19 +87,19 @@ func (a *app) exerciseCommand(use, short string, dirAt int, act exerciseAction) 
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if len(args) < dirAt || len(args) > dirAt+1 {
-			return fmt.Errorf(i18n.New("usage: lockstep practice %s", "用法：lockstep practice %s").In(a.lang), use)
+			return fmt.Errorf(i18n.New("usage: lockstep practice %s", "用法：lockstep practice %s").In(a.Lang), use)
 		}
-		f := practice.Folder{Dir: ".", Lang: a.lang}
+		f := practice.Folder{Dir: ".", Lang: a.Lang}
 		if len(args) > dirAt {
 			f.Dir = filepath.Clean(args[dirAt])
 		}
 		if dirAt == 0 { // the exercise exists already
 			f.Dir = practice.Locate(f.Dir)
-			if !a.langGiven {
-				a.lang = f.StartedIn()
+			if !a.LangGiven {
+				a.Lang = f.StartedIn()
 			}
 		}
-		f.Lang, f.Progress = a.lang, a.exerciseProgress(a.lang)
+		f.Lang, f.Progress = a.Lang, a.exerciseProgress(a.Lang)
 		// Children have their own process group, so a closing terminal does not end them.
 		ctx := cmd.Context()
 		if !signal.Ignored(syscall.SIGHUP) { // as under nohup
@@ -109,30 +109,30 @@ func (a *app) exerciseCommand(use, short string, dirAt int, act exerciseAction) 
 		}
 		text, err := act(ctx, f, args)
 		f.Progress("", 0)
-		return errors.Join(err, a.printf("%s", text))
+		return errors.Join(err, a.Printf("%s", text))
 	}
-	return interruptible(cmd)
+	return Interruptible(cmd)
 }
 
 // exerciseProgress keeps one line up to date on a terminal, where an empty activity clears
 // it. Elsewhere it prints each activity once.
-func (a *app) exerciseProgress(lang i18n.Lang) func(string, int) {
-	live, last := canRedraw(a.errOut), ""
+func (a *App) exerciseProgress(lang i18n.Lang) func(string, int) {
+	live, last := CanRedraw(a.ErrOut), ""
 	return func(activity string, packages int) {
 		switch {
 		case live && packages > 0:
-			a.progress(activity + i18n.New(" (package %d)", "（第 %d 个包）").Format(lang, packages))
+			a.Progress(activity + i18n.New(" (package %d)", "（第 %d 个包）").Format(lang, packages))
 		case live:
-			a.progress(activity)
+			a.Progress(activity)
 		case activity != last && activity != "":
-			fmt.Fprintln(a.errOut, activity)
+			fmt.Fprintln(a.ErrOut, activity)
 		}
 		last = activity
 	}
 }
 
 // listExercises ticks the exercises that are solved in, below or beside the working directory.
-func (a *app) listExercises(lang i18n.Lang) error {
+func (a *App) listExercises(lang i18n.Lang) error {
 	var list strings.Builder
 	next := ""
 	for _, e := range practice.Exercises(lang) {
@@ -156,7 +156,7 @@ func (a *app) listExercises(lang i18n.Lang) error {
 		own = i18n.New("✓ Your own lock\n", "✓ 自己写一把锁\n")
 	}
 	list.WriteString("\n" + own.In(lang))
-	return a.printf(i18n.New("Each of these locks has one defect. The easiest come first.\n\n%s\n%s\n", "下面每把锁都有一个缺陷，由易到难排列。\n\n%s\n%s\n").In(lang),
+	return a.Printf(i18n.New("Each of these locks has one defect. The easiest come first.\n\n%s\n%s\n", "下面每把锁都有一个缺陷，由易到难排列。\n\n%s\n%s\n").In(lang),
 		&list, cmp.Or(next, i18n.New("All are solved.", "全部完成。").In(lang)))
 }
 
@@ -179,7 +179,7 @@ func chooseExercise(name string, in practice.Language, lang i18n.Lang) (practice
 	return practice.Exercise{}, errors.New(problem.In(lang))
 }
 
-func (a *app) startExercise(ctx context.Context, f practice.Folder, args []string, in practice.Language) (string, error) {
+func (a *App) startExercise(ctx context.Context, f practice.Folder, args []string, in practice.Language) (string, error) {
 	e, err := chooseExercise(args[0], in, f.Lang)
 	if err != nil {
 		return "", err
@@ -191,7 +191,7 @@ func (a *app) startExercise(ctx context.Context, f practice.Folder, args []strin
 		return "", err
 	}
 	if err := f.NeedGo(); err != nil && e.Language == "" {
-		a.complain(err)
+		a.Complain(err)
 	}
 	return howToBegin(f, e), nil
 }
@@ -222,7 +222,7 @@ func howToBegin(f practice.Folder, e practice.Exercise) string {
 	return text
 }
 
-func (a *app) hintExercise(_ context.Context, f practice.Folder, _ []string) (text string, err error) {
+func (a *App) hintExercise(_ context.Context, f practice.Folder, _ []string) (text string, err error) {
 	e, open, err := f.Hint()
 	for i, hint := range e.Hints[:open] {
 		text += i18n.New("Hint %d of %d: %s\n", "提示 %d/%d：%s\n").Format(f.Lang, i+1, len(e.Hints), hint)
@@ -236,7 +236,7 @@ func (a *app) hintExercise(_ context.Context, f practice.Folder, _ []string) (te
 	return text, err
 }
 
-func (a *app) checkExercise(ctx context.Context, f practice.Folder) (string, error) {
+func (a *App) checkExercise(ctx context.Context, f practice.Folder) (string, error) {
 	e, _, err := f.Exercise()
 	if err != nil {
 		return "", err
@@ -257,9 +257,9 @@ func (a *app) checkExercise(ctx context.Context, f practice.Folder) (string, err
 		}
 	}
 	if e.Language != "" {
-		return text, negativeResult(i18n.New("your lock does not pass yet", "你的锁尚未通过").In(f.Lang))
+		return text, NegativeResult(i18n.New("your lock does not pass yet", "你的锁尚未通过").In(f.Lang))
 	}
-	return text, negativeResult(i18n.New("exercise %d is not solved yet", "练习 %d 尚未通过").Format(f.Lang, e.Number))
+	return text, NegativeResult(i18n.New("exercise %d is not solved yet", "练习 %d 尚未通过").Format(f.Lang, e.Number))
 }
 
 func howToPlay(f practice.Folder) string {

@@ -16,8 +16,8 @@ import (
 )
 
 // verdictRoom returns the size of the terminal in cells, or a usual size if there is none.
-func (a *app) verdictRoom() (width, height int, isTerminal bool) {
-	if screen, ok := a.out.w.(*os.File); ok && canRedraw(screen) {
+func (a *App) verdictRoom() (width, height int, isTerminal bool) {
+	if screen, ok := a.Out.W.(*os.File); ok && CanRedraw(screen) {
 		if width, height, err := term.GetSize(screen.Fd()); err == nil && height > 1 {
 			return width, height, true
 		}
@@ -25,10 +25,10 @@ func (a *app) verdictRoom() (width, height int, isTerminal bool) {
 	return 80, 24, false
 }
 
-func (a *app) usesColor() bool { return canRedraw(a.out.w) && os.Getenv("NO_COLOR") == "" }
+func (a *App) usesColor() bool { return CanRedraw(a.Out.W) && os.Getenv("NO_COLOR") == "" }
 
 // verdictText returns a verdict for output that scrolls.
-func (a *app) verdictText(e practice.Exercise, v practice.Verdict) string {
+func (a *App) verdictText(e practice.Exercise, v practice.Verdict) string {
 	if e.Language == "" {
 		return v.Output + v.Text
 	}
@@ -44,7 +44,7 @@ func (a *app) verdictText(e practice.Exercise, v practice.Verdict) string {
 }
 
 // verdictScreen returns a verdict that fits a terminal. The picture gets the rows that the texts leave.
-func (a *app) verdictScreen(heading string, v practice.Verdict, footer string, width, rows int) string {
+func (a *App) verdictScreen(heading string, v practice.Verdict, footer string, width, rows int) string {
 	above, below := wrapVerdict(heading+foldBoard(v.Text, width), width), wrapVerdict(footer, width)
 	picture := a.verdictPicture(v, width, rows-strings.Count(above+below, "\n"))
 	if picture == "" {
@@ -57,7 +57,7 @@ func (a *app) verdictScreen(heading string, v practice.Verdict, footer string, w
 }
 
 // verdictPicture draws the run that a verdict is about, if it has a step to show and the picture fits.
-func (a *app) verdictPicture(v practice.Verdict, width, rows int) string {
+func (a *App) verdictPicture(v practice.Verdict, width, rows int) string {
 	if v.Step == 0 {
 		return ""
 	}
@@ -66,7 +66,7 @@ func (a *app) verdictPicture(v practice.Verdict, width, rows int) string {
 		return ""
 	}
 	const maxWidth = 120
-	opts := tui.Options{Lang: a.lang, NoColor: !a.usesColor()}
+	opts := tui.Options{Lang: a.Lang, NoColor: !a.usesColor()}
 	return tui.Picture(&catalog.Recording{Trace: run.Trace}, opts, min(width, maxWidth), rows, v.Step)
 }
 
@@ -88,7 +88,7 @@ func foldBoard(text string, width int) string {
 }
 
 // colorBoard makes the ticks of a board green, and its cross red.
-func (a *app) colorBoard(text string) string {
+func (a *App) colorBoard(text string) string {
 	if !a.usesColor() {
 		return text
 	}

@@ -32,8 +32,8 @@ func TestVerdictScreen_boardAndPictureFit(t *testing.T) {
 		}
 		fact := diagnosis.Of(cell.Run.Trace, cell.Harm, attacks.TTL).Fact
 		for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
-			a := &app{out: &pipeWriter{w: io.Discard}}
-			a.lang = lang
+			a := &App{Out: &PipeWriter{W: io.Discard}}
+			a.Lang = lang
 			text := own.Result{Row: i}.Board(lang) + "\n" + cell.Attack.In(lang) + cell.Text.In(lang) + "\n" + fact.In(lang) + "\n"
 			v := practice.Verdict{Text: text, Recording: data, Step: cell.Harm.Step}
 			for width, rows := range map[int]int{30: 10, 80: 23, 200: 49} {

@@ -18,7 +18,7 @@ import (
 // exerciseWatcher is the loop of "practice check --watch". It reads whole lines, so only the
 // player changes the terminal's mode.
 type exerciseWatcher struct {
-	app      *app
+	app      *App
 	folder   practice.Folder
 	exercise practice.Exercise
 	check    func(practice.Folder, context.Context) (practice.Verdict, error)
@@ -26,7 +26,7 @@ type exerciseWatcher struct {
 	finished bool
 }
 
-func (a *app) watchExercise(ctx context.Context, f practice.Folder) error {
+func (a *App) watchExercise(ctx context.Context, f practice.Folder) error {
 	e, _, err := f.Exercise()
 	if err != nil {
 		return err
@@ -36,8 +36,8 @@ func (a *app) watchExercise(ctx context.Context, f practice.Folder) error {
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	a.out.onClose = cancel
-	w := exerciseWatcher{app: a, folder: f, exercise: e, check: practice.Folder.Check, input: typedLines(ctx, a.in)}
+	a.Out.OnClose = cancel
+	w := exerciseWatcher{app: a, folder: f, exercise: e, check: practice.Folder.Check, input: typedLines(ctx, a.In)}
 	return w.run(ctx)
 }
 
@@ -85,7 +85,7 @@ func (w *exerciseWatcher) run(ctx context.Context) error {
 // round checks the code once, and answers the learner until ctx ends or the exercise changes.
 // Only a failure to print is an error, because the next save may fix any other.
 func (w *exerciseWatcher) round(ctx context.Context) error {
-	if canRedraw(w.app.out.w) {
+	if CanRedraw(w.app.Out.W) {
 		if err := w.show(practice.Verdict{}, ""); err != nil {
 			return err
 		}
@@ -107,7 +107,7 @@ func (w *exerciseWatcher) verdict(ctx context.Context) (v practice.Verdict) {
 		defer done()
 		var err error
 		if v, err = w.check(w.folder, ctx); err != nil {
-			v.Text = oneLine(err.Error()) + "\n"
+			v.Text = OneLine(err.Error()) + "\n"
 		}
 	}()
 	for checking.Err() == nil {
@@ -142,7 +142,7 @@ func (w *exerciseWatcher) offerHints(ctx context.Context, v practice.Verdict) er
 	if w.input == nil {
 		footer = i18n.New("Not solved yet. Save to check again.\n", "尚未通过。保存后自动重新检查。\n").In(f.Lang)
 	}
-	canPlay := v.Recording != nil && w.input != nil && canRedraw(w.app.out.w) && w.app.terminal()
+	canPlay := v.Recording != nil && w.input != nil && CanRedraw(w.app.Out.W) && w.app.Terminal()
 	if canPlay {
 		footer = i18n.New("Save to check again. Or type p (play it), h (hint) or l (lesson), and Enter.\n",
 			"保存后自动检查。输入字母并回车：p 逐步查看，h 提示，l 相关课程。Ctrl-C 退出。\n").In(f.Lang)
@@ -159,14 +159,14 @@ func (w *exerciseWatcher) offerHints(ctx context.Context, v practice.Verdict) er
 		case key == "h":
 			var hints string
 			hints, err = w.app.hintExercise(ctx, f, nil)
-			err = errors.Join(err, w.app.printf("%s", hints))
+			err = errors.Join(err, w.app.Printf("%s", hints))
 		case canPlay && (key == "p" || key == "l"):
 			err = errors.Join(w.play(ctx, key == "l"), w.show(v, footer))
 		case key != "":
-			err = w.app.printf("%s", footer)
+			err = w.app.Printf("%s", footer)
 		}
 		if err != nil && ctx.Err() == nil {
-			w.app.complain(err)
+			w.app.Complain(err)
 		}
 	}
 	return nil
@@ -182,9 +182,9 @@ func (w *exerciseWatcher) play(ctx context.Context, lesson bool) error {
 		}
 		name, variant, _ = strings.Cut(e.Lesson, " --variant ")
 	}
-	opts := w.app.screenOptions(&screenFlags{})
+	opts := w.app.ScreenOptions(&ScreenFlags{})
 	opts.QuitAfterLesson = true
-	return w.app.play(ctx, name, &momentFlags{variant: variant}, opts)
+	return w.app.Play(ctx, name, &MomentFlags{Variant: variant}, opts)
 }
 
 // offerNext moves to the next exercise on Enter. It ends the loop if there is none, or no input.
@@ -212,14 +212,14 @@ func (w *exerciseWatcher) offerNext(ctx context.Context, v practice.Verdict) err
 			return nil
 		}
 		if !errors.Is(err, context.Canceled) {
-			w.app.complain(err)
+			w.app.Complain(err)
 		}
 	}
 	if ctx.Err() != nil {
 		return nil
 	}
 	w.finished = true
-	return w.app.printf("%s", howToGoOn(w.folder, w.exercise))
+	return w.app.Printf("%s", howToGoOn(w.folder, w.exercise))
 }
 
 // show replaces the screen with a verdict, or appends it if there is no terminal. The output
@@ -229,8 +229,8 @@ func (w *exerciseWatcher) show(v practice.Verdict, footer string) error {
 	heading := i18n.New("%s (%s)\n\n", "%s（%s）\n\n").Format(w.folder.Lang, w.exercise.Heading(w.folder.Lang), file)
 	width, height, isTerminal := w.app.verdictRoom()
 	if !isTerminal {
-		return w.app.printf("%s%s\n%s\n", heading, w.app.verdictText(w.exercise, v), footer)
+		return w.app.Printf("%s%s\n%s\n", heading, w.app.verdictText(w.exercise, v), footer)
 	}
 	text := w.app.verdictScreen(heading, v, footer, width, height-1) // the cursor takes a row
-	return w.app.printf("%s%s%s", ansi.CursorHomePosition+ansi.EraseEntireScreen, v.Output, text)
+	return w.app.Printf("%s%s%s", ansi.CursorHomePosition+ansi.EraseEntireScreen, v.Output, text)
 }

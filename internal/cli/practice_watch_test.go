@@ -48,7 +48,7 @@ func watchFirstExercise(t *testing.T, test func(*watchTest)) {
 		defer keyboard.Close()
 		w := &watchTest{t, make(chan string, 100), keyboard, make(chan error, 1), cancel}
 		watcher := exerciseWatcher{
-			app:      &app{out: &pipeWriter{w: w}, errOut: w},
+			app:      &App{Out: &PipeWriter{W: w}, ErrOut: w},
 			folder:   practice.Folder{Dir: "practice-01", Lang: i18n.English, Progress: func(string, int) {}},
 			exercise: practice.Exercises(i18n.English)[0],
 			check:    checkByContent,

@@ -18,25 +18,25 @@ var textSolving = i18n.New("Searching the puzzle: %s, %d positions. Ctrl-C stops
 const solvingLogGap = 5 * time.Second
 
 // solver returns the solver for users' puzzles. The caller erases its line of progress with a.progress("").
-func (a *app) solver() schedule.Solver {
+func (a *App) solver() schedule.Solver {
 	return schedule.Solver{Cache: schedule.CacheFolder(), Progress: a.solvingProgress(time.Now)}
 }
 
-func (a *app) solvingProgress(now func() time.Time) func(variant string, positions int) {
+func (a *App) solvingProgress(now func() time.Time) func(variant string, positions int) {
 	last := now()
 	return func(variant string, positions int) {
-		text := textSolving.Format(a.lang, variant, positions)
-		a.progress(text)
-		if at := now(); !canRedraw(a.errOut) && at.Sub(last) >= solvingLogGap {
-			fmt.Fprintln(a.errOut, "lockstep:", text)
+		text := textSolving.Format(a.Lang, variant, positions)
+		a.Progress(text)
+		if at := now(); !CanRedraw(a.ErrOut) && at.Sub(last) >= solvingLogGap {
+			fmt.Fprintln(a.ErrOut, "lockstep:", text)
 			last = at
 		}
 	}
 }
 
 // openPuzzle searches a file's puzzle, and prepares it as the player and the pages do, so that it fails where they would.
-func (a *app) openPuzzle(ctx context.Context, sc *script.Scenario) (*schedule.Solution, error) {
-	defer a.progress("")
+func (a *App) openPuzzle(ctx context.Context, sc *script.Scenario) (*schedule.Solution, error) {
+	defer a.Progress("")
 	solver, lib := a.solver(), library.New(sc)
 	lib.PuzzleCache = solver.Cache
 	return lib.Solve(ctx, solver.Progress)

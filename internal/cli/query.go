@@ -11,17 +11,17 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
-// answerLang returns the language in which to answer a query: Chinese for a Chinese one, unless --lang is given.
-func (a *app) answerLang(query string) i18n.Lang {
-	if !a.langGiven && added.IsChinese(query) {
+// AnswerLang returns the language in which to answer a query: Chinese for a Chinese one, unless --lang is given.
+func (a *App) AnswerLang(query string) i18n.Lang {
+	if !a.LangGiven && added.IsChinese(query) {
 		return i18n.Chinese
 	}
-	return a.lang
+	return a.Lang
 }
 
-// langArgument returns the flag, if any, that a suggested command needs to stay in the language of the answer.
-func (a *app) langArgument(query string) string {
-	if lang := a.answerLang(query); a.langGiven || lang != a.lang {
+// LangArgument returns the flag, if any, that a suggested command needs to stay in the language of the answer.
+func (a *App) LangArgument(query string) string {
+	if lang := a.AnswerLang(query); a.LangGiven || lang != a.Lang {
 		return " --lang " + string(lang)
 	}
 	return ""
@@ -49,8 +49,8 @@ func resolveText(typed string, ids []string, kinds ...catalog.TextKind) string {
 }
 
 // missingText reports that resolveText found nothing. The message has one verb, for what was typed.
-func (a *app) missingText(message i18n.Text, typed string, ids []string) error {
-	lang := a.answerLang(typed)
+func (a *App) missingText(message i18n.Text, typed string, ids []string) error {
+	lang := a.AnswerLang(typed)
 	trySearch := forThisProgram(i18n.New("{{: try lockstep search}}", "{{，可以试试 lockstep search}}").In(lang))
 	return errors.New(message.Format(lang, typed) + cmp.Or(suggest.DidYouMean(typed, ids), trySearch))
 }

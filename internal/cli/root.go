@@ -60,7 +60,7 @@ var groups = []struct {
 var takeDatabase = []string{"play", "run", "verify", "export", "break"}
 
 // addCommands adds the commands that this program has. It panics if one of them is in no group.
-func (a *app) addCommands(root *cobra.Command) {
+func (a *App) addCommands(root *cobra.Command) {
 	byName := map[string]*cobra.Command{}
 	add := func(commands ...*cobra.Command) {
 		for _, c := range commands {
@@ -94,8 +94,8 @@ func (a *app) addCommands(root *cobra.Command) {
 	root.SetHelpCommand(byName["help"])
 }
 
-func (a *app) root() *cobra.Command {
-	var m momentFlags
+func (a *App) root() *cobra.Command {
+	var m MomentFlags
 	var plain bool
 	cmd := &cobra.Command{
 		Use:           "lockstep [ID|FILE]",
@@ -106,31 +106,31 @@ func (a *app) root() *cobra.Command {
 		SilenceUsage:  true,
 		SilenceErrors: true,
 	}
-	m.add(cmd)
+	m.Add(cmd)
 	cmd.Flags().BoolVar(&plain, "plain", false, "print a lesson, or the list of lessons, as plain text")
 	screen := addScreenFlags(cmd)
 	cmd.Args = func(cmd *cobra.Command, args []string) error { return rootArgs(cmd, args, plain) }
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		opts := a.screenOptions(screen)
+		opts := a.ScreenOptions(screen)
 		switch {
 		case len(args) == 0 && m.given():
 			return errors.New(forThisProgram("--variant, --at{{, --if and --set}} need a lesson or a file"))
 		case plain && len(args) == 1:
-			return a.printLesson(cmd.Context(), args[0], runRequest{moment: &m, lang: a.lang})
+			return a.printLesson(cmd.Context(), args[0], RunRequest{Moment: &m, Lang: a.Lang})
 		case plain:
-			return a.listLessons(a.lang)
+			return a.listLessons(a.Lang)
 		case len(args) == 1:
-			return a.play(cmd.Context(), args[0], &m, opts)
-		case !a.terminal():
-			return a.printf("%s", withoutTerminal.In(a.lang))
+			return a.Play(cmd.Context(), args[0], &m, opts)
+		case !a.Terminal():
+			return a.Printf("%s", withoutTerminal.In(a.Lang))
 		}
-		return a.showSession(cmd.Context(), runpage.Source{Library: builtIn()}, opts)
+		return a.ShowSession(cmd.Context(), runpage.Source{Library: builtIn()}, opts)
 	}
 	cmd.ValidArgsFunction = func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if !plain && word == "" {
 			return nil, cobra.ShellCompDirectiveNoFileComp // cobra adds the commands
 		}
-		return completeScenario(cmd, args, word)
+		return CompleteScenario(cmd, args, word)
 	}
 	cmd.SetFlagErrorFunc(flagError)
 	cmd.SetVersionTemplate("{{.Version}}\n")
@@ -147,9 +147,9 @@ func rootArgs(cmd *cobra.Command, args []string, plain bool) error {
 	case len(args) == 0:
 		return nil
 	case plain || namesScenario(args[0]):
-		return oneScenario(cmd, args)
+		return OneScenario(cmd, args)
 	}
-	return unknownCommand(cmd, args[0])
+	return UnknownCommand(cmd, args[0])
 }
 
 // namesScenario reports whether a word is meant as a scenario, even a missing one. No

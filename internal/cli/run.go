@@ -42,24 +42,24 @@ const runExample = `  lockstep run redis/02 --brief
 }}  lockstep run mine.scn --format json{{
   lockstep run redis/05 --brief -- python3 driver.py}}`
 
-// runRequest asks for a scenario's runs.
-type runRequest struct {
+// RunRequest asks for a scenario's runs.
+type RunRequest struct {
 	driver Driver // nil if the command takes none
-	moment *momentFlags
-	lang   i18n.Lang
-	seed   uint64
+	Moment *MomentFlags
+	Lang   i18n.Lang
+	Seed   uint64
 }
 
 // onDriver reports whether the runs are those of a driver's lock.
-func (r runRequest) onDriver() bool { return r.driver != nil && r.driver.Given() }
+func (r RunRequest) onDriver() bool { return r.driver != nil && r.driver.Given() }
 
 // textOptions returns the options of a transcript that ends at a moment, or with its run if at is empty.
 func textOptions(lang i18n.Lang, at string) transcript.Options {
 	return transcript.Options{Lang: lang, At: at, Translate: added.Scenarios.Translate}
 }
 
-func (a *app) runCommand() *cobra.Command {
-	var m momentFlags
+func (a *App) runCommand() *cobra.Command {
+	var m MomentFlags
 	var seed uint64
 	var brief bool
 	cmd := &cobra.Command{
@@ -67,33 +67,33 @@ func (a *app) runCommand() *cobra.Command {
 		Short:             "Run a scenario and print what happens",
 		Long:              runLong,
 		Example:           runExample,
-		Args:              oneScenario,
-		ValidArgsFunction: completeScenario,
+		Args:              OneScenario,
+		ValidArgsFunction: CompleteScenario,
 	}
-	m.add(cmd)
+	m.Add(cmd)
 	cmd.Flags().Lookup("variant").Usage = "`NAME` of the variant to run (default: all)"
 	cmd.Flags().BoolVar(&brief, "brief", false, "only owners, beliefs, faults, writes and violations")
 	cmd.Flags().Uint64Var(&seed, "seed", 0, "seed the run's random choices with `NUMBER`")
-	format := addFormat(cmd)
-	completeFunc(cmd, "seed", cobra.NoFileCompletions)
+	format := AddFormat(cmd)
+	CompleteFunc(cmd, "seed", cobra.NoFileCompletions)
 	d := added.AddDriver(a, cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if *format == formatJSON && (brief || m.at != "") {
+		if *format == FormatJSON && (brief || m.At != "") {
 			return errors.New("--brief and --at shorten the text; --format json always has the whole run")
 		}
-		r := runRequest{driver: d, moment: &m, lang: a.lang, seed: seed}
+		r := RunRequest{driver: d, Moment: &m, Lang: a.Lang, Seed: seed}
 		return a.printRuns(cmd.Context(), args[0], r, func(sc *script.Scenario, results []*runner.Result) (err error) {
-			if *format == formatJSON {
-				return transcript.WriteJSON(a.out, sc, results)
+			if *format == FormatJSON {
+				return transcript.WriteJSON(a.Out, sc, results)
 			}
-			opts := textOptions(a.lang, m.at)
+			opts := textOptions(a.Lang, m.At)
 			opts.Brief = brief
-			if a.langGiven && !r.onDriver() {
+			if a.LangGiven && !r.onDriver() {
 				if opts.Lesson, err = lessonOf(sc, opts.Lang); err != nil {
 					return err
 				}
 			}
-			return transcript.WriteAll(a.out, results, opts)
+			return transcript.WriteAll(a.Out, results, opts)
 		})
 	}
 	return cmd
@@ -101,22 +101,22 @@ func (a *app) runCommand() *cobra.Command {
 
 // printRuns runs a scenario, on the driver if there is one, and prints the results with write.
 // It fails if they are not as expected.
-func (a *app) printRuns(
-	ctx context.Context, name string, r runRequest, write func(*script.Scenario, []*runner.Result) error,
+func (a *App) printRuns(
+	ctx context.Context, name string, r RunRequest, write func(*script.Scenario, []*runner.Result) error,
 ) error {
 	if r.onDriver() {
 		sc, results, err := r.driver.Run(ctx, name, r)
 		if err != nil {
 			return err
 		}
-		return promptly(ctx, func() error { return cmp.Or(write(sc, results), verdict(sc, results)) })
+		return Promptly(ctx, func() error { return cmp.Or(write(sc, results), verdict(sc, results)) })
 	}
-	return promptly(ctx, func() error {
-		sc, err := openScenario(name)
+	return Promptly(ctx, func() error {
+		sc, err := OpenScenario(name)
 		if err != nil {
 			return err
 		}
-		results, err := a.runVariants(ctx, sc, r.moment, r.seed)
+		results, err := a.runVariants(ctx, sc, r.Moment, r.Seed)
 		if err != nil {
 			return err
 		}
@@ -134,57 +134,57 @@ func lessonOf(sc *script.Scenario, lang i18n.Lang) (*lessons.Lesson, error) {
 }
 
 // runVariants prints the notices of the chosen variant, or of all, and runs them.
-func (a *app) runVariants(ctx context.Context, sc *script.Scenario, m *momentFlags, seed uint64) ([]*runner.Result, error) {
+func (a *App) runVariants(ctx context.Context, sc *script.Scenario, m *MomentFlags, seed uint64) ([]*runner.Result, error) {
 	if _, err := m.setup(sc); err != nil {
 		return nil, err
 	}
 	if err := added.Scenarios.CheckServer(ctx, sc.ID); err != nil {
 		return nil, err
 	}
-	a.noteParams(ctx, sc, m.variant, m)
+	a.noteParams(ctx, sc, m.Variant, m)
 	var results []*runner.Result
 	for _, v := range sc.Variants {
-		if m.variant != "" && m.variant != v.Name.Text {
+		if m.Variant != "" && m.Variant != v.Name.Text {
 			continue
 		}
 		r, err := a.runVariant(ctx, sc, m, v.Name.Text, seed)
 		if err != nil {
 			return nil, err
 		}
-		if err := m.checkAt(r.Trace); err != nil {
+		if err := m.CheckAt(r.Trace); err != nil {
 			return nil, fmt.Errorf("variant %s: %w", r.Variant, err)
 		}
-		noticeEach(a, slices.Concat(r.Missed, r.StrayMarks))
+		NoticeEach(a, slices.Concat(r.Missed, r.StrayMarks))
 		results = append(results, r)
 	}
 	return results, nil
 }
 
-func (a *app) runVariant(
-	ctx context.Context, sc *script.Scenario, m *momentFlags, variant string, seed uint64,
+func (a *App) runVariant(
+	ctx context.Context, sc *script.Scenario, m *MomentFlags, variant string, seed uint64,
 ) (*runner.Result, error) {
-	s := runner.Settings{Scenario: sc, Variant: variant, Params: m.set, Seed: seed}
+	s := runner.Settings{Scenario: sc, Variant: variant, Params: m.Set, Seed: seed}
 	if err := s.CheckFlags(); err != nil {
 		return nil, err
 	}
-	return added.WhatIf.Run(ctx, s, m.change(), a.notice)
+	return added.WhatIf.Run(ctx, s, m.Change(), a.Notice)
 }
 
 // noteParams prints the likely mistakes in a file, and each notice about a variant's parameters
 // once. An empty name means all variants.
-func (a *app) noteParams(ctx context.Context, sc *script.Scenario, variant string, m *momentFlags) {
+func (a *App) noteParams(ctx context.Context, sc *script.Scenario, variant string, m *MomentFlags) {
 	var notices []runner.Notice
 	for _, v := range sc.Variants {
 		if variant != "" && variant != v.Name.Text {
 			continue
 		}
-		params := m.set
-		if added.WhatIf.SwapsLock(ctx, sc, v.Name.Text, catalog.Change{Set: m.change().Set}) {
+		params := m.Set
+		if added.WhatIf.SwapsLock(ctx, sc, v.Name.Text, catalog.Change{Set: m.Change().Set}) {
 			params = nil // the production lock runs instead, and does not ignore them
 		}
 		notices = append(notices, runner.Doubts(sc, v.Name.Text, params)...)
 	}
-	noticeEach(a, slicex.Unique(notices))
+	NoticeEach(a, slicex.Unique(notices))
 }
 
 // verdict returns an error if a variant is not as expected.
@@ -203,7 +203,7 @@ func verdict(sc *script.Scenario, results []*runner.Result) error {
 	case 0:
 		return nil
 	case 1:
-		return fmt.Errorf("%w: %s", errDiffers, failed[0])
+		return fmt.Errorf("%w: %s", ErrDiffers, failed[0])
 	}
-	return fmt.Errorf("%w: %s; and %d more", errDiffers, failed[0], len(failed)-1)
+	return fmt.Errorf("%w: %s; and %d more", ErrDiffers, failed[0], len(failed)-1)
 }

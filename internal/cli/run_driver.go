@@ -21,19 +21,19 @@ import (
 
 // driverRequest asks for a scenario's runs on a driver.
 type driverRequest struct {
-	runRequest
+	RunRequest
 	*driverFlags
 	first bool // one run is enough
 }
 
 // runOnDriver returns at least one run, prints its notices, and leaves no process behind.
-func (a *app) runOnDriver(
+func (a *App) runOnDriver(
 	ctx context.Context, name string, r driverRequest,
 ) (sc *script.Scenario, results []*runner.Result, err error) {
 	if sc, err = openForDriver(name); err != nil {
 		return nil, nil, err
 	}
-	variants, unfit, err := r.swapLock(sc, r.moment.variant, r.moment.set, r.lang)
+	variants, unfit, err := r.swapLock(sc, r.Moment.Variant, r.Moment.Set, r.Lang)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -46,8 +46,8 @@ func (a *app) runOnDriver(
 		}
 	}
 	var remarks []string
-	err = a.withDriver(ctx, r.driverFlags, r.lang, func(own *ownlock.Lock) (err error) {
-		a.progress(i18n.New("Running", "正在运行").In(r.lang))
+	err = a.withDriver(ctx, r.driverFlags, r.Lang, func(own *ownlock.Lock) (err error) {
+		a.Progress(i18n.New("Running", "正在运行").In(r.Lang))
 		results, remarks, err = r.runAll(ctx, variants, own)
 		return err
 	})
@@ -68,8 +68,8 @@ func (a *app) runOnDriver(
 	}) {
 		remarks = append(remarks, "this story expects the defect that it was saved with: after a fix, search again with lockstep break")
 	}
-	noticeEach(a, sc.Doubts())
-	noticeEach(a, slicex.Unique(remarks))
+	NoticeEach(a, sc.Doubts())
+	NoticeEach(a, slicex.Unique(remarks))
 	return sc, results, nil
 }
 
@@ -122,7 +122,7 @@ func errorAnswers(t *trace.Trace) (remarks []string) {
 
 // check finds mistakes in --if and --at before a driver starts. A mark of a replaced lock becomes its time.
 func (r driverRequest) check(sc *script.Scenario, v *swaplock.Variant) error {
-	if err := r.moment.checkAtIn(sc, v.Original, v.Replaced != nil || !r.moment.change().IsZero()); err != nil {
+	if err := r.Moment.CheckAtIn(sc, v.Original, v.Replaced != nil || !r.Moment.Change().IsZero()); err != nil {
 		return err
 	}
 	_, err := r.experiment(v, nil)
@@ -132,13 +132,13 @@ func (r driverRequest) check(sc *script.Scenario, v *swaplock.Variant) error {
 // experiment returns the variant with the added faults. A nil lock only checks them.
 func (r driverRequest) experiment(v *swaplock.Variant, own *ownlock.Lock) (*whatif.Experiment, error) {
 	s := v.Settings
-	s.Seed, s.Lock, s.NoSource = r.seed, own, true
+	s.Seed, s.Lock, s.NoSource = r.Seed, own, true
 	if own == nil {
 		s.Lock = &ownlock.Lock{
 			Store: v.Store, New: func(ownlock.Env) (lock.Locker, error) { return nil, errors.ErrUnsupported },
 		}
 	}
-	return whatif.On(s, r.moment.faults)
+	return whatif.On(s, r.Moment.Faults)
 }
 
 func (r driverRequest) run(ctx context.Context, v *swaplock.Variant, own *ownlock.Lock) (*runner.Result, error) {
@@ -150,7 +150,7 @@ func (r driverRequest) run(ctx context.Context, v *swaplock.Variant, own *ownloc
 	if err != nil {
 		return nil, err
 	}
-	return result, r.moment.checkAt(result.Trace)
+	return result, r.Moment.CheckAt(result.Trace)
 }
 
 // refusal returns the first reason if err means that the driver cannot run a swapped variant, and otherwise nil.

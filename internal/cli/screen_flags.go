@@ -9,29 +9,29 @@ import (
 // progressFile returns where the player keeps its progress. Tests replace it.
 var progressFile = tui.ProgressFile
 
-// screenFlags are the flags of the commands that open the player.
-type screenFlags struct {
+// ScreenFlags are the flags of the commands that open the player.
+type ScreenFlags struct {
 	ascii, fresh bool
 }
 
-func addScreenFlags(cmd *cobra.Command) *screenFlags {
-	f := &screenFlags{}
+func addScreenFlags(cmd *cobra.Command) *ScreenFlags {
+	f := &ScreenFlags{}
 	cmd.Flags().BoolVar(&f.ascii, "ascii", false, "use only ASCII in drawings and English text")
 	cmd.Flags().BoolVar(&f.fresh, "fresh", false, "do not load or save progress, settings or your variants")
 	return f
 }
 
-// screenOptions applies the flags to the output and returns them for the player.
-func (a *app) screenOptions(f *screenFlags) tui.Options {
-	a.out.ascii = f.ascii
-	opts := tui.Options{Lang: a.lang, ASCII: f.ascii}
-	if f.fresh || !a.terminal() {
+// ScreenOptions applies the flags to the output and returns them for the player.
+func (a *App) ScreenOptions(f *ScreenFlags) tui.Options {
+	a.Out.ascii = f.ascii
+	opts := tui.Options{Lang: a.Lang, ASCII: f.ascii}
+	if f.fresh || !a.Terminal() {
 		return opts
 	}
 	file, err := progressFile()
 	if err != nil {
-		a.notice(err)
+		a.Notice(err)
 	}
-	opts.ProgressFile, opts.LangIsDefault = file, file != "" && !a.langGiven
+	opts.ProgressFile, opts.LangIsDefault = file, file != "" && !a.LangGiven
 	return opts
 }

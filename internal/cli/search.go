@@ -23,7 +23,7 @@ endings do not matter, and the beginning of a word is enough.`
 // bestMatches is how many matches are shown without --all.
 const bestMatches = 5
 
-func (a *app) searchCommand() *cobra.Command {
+func (a *App) searchCommand() *cobra.Command {
 	var all bool
 	cmd := &cobra.Command{
 		Use:               "search WORDS...",
@@ -34,11 +34,11 @@ func (a *app) searchCommand() *cobra.Command {
 	}
 	cmd.Flags().BoolVar(&all, "all", false, "show every match, not only the best five")
 	cmd.RunE = func(_ *cobra.Command, args []string) error { return a.searchTexts(strings.Join(args, " "), all) }
-	return interruptible(cmd)
+	return Interruptible(cmd)
 }
 
 // searchTexts prints the matches, best first.
-func (a *app) searchTexts(typed string, all bool) error {
+func (a *App) searchTexts(typed string, all bool) error {
 	if !lookup.HasWords(typed) {
 		return errors.New("search needs an English or Chinese word, such as redlock")
 	}
@@ -46,10 +46,10 @@ func (a *app) searchTexts(typed string, all bool) error {
 	if err != nil {
 		return err
 	}
-	query, lang := index.Parse(typed), a.answerLang(typed)
+	query, lang := index.Parse(typed), a.AnswerLang(typed)
 	matches := query.Find()
 	if len(matches) == 0 {
-		return a.printf("%s\n", i18n.New("Nothing found. Try other words.", "没有找到，换个说法试试。").In(lang))
+		return a.Printf("%s\n", i18n.New("Nothing found. Try other words.", "没有找到，换个说法试试。").In(lang))
 	}
 	var blocks []string
 	for i, m := range matches {
@@ -58,11 +58,11 @@ func (a *app) searchTexts(typed string, all bool) error {
 			blocks = append(blocks, more.Format(lang, len(matches)-i))
 			break
 		}
-		command := openCommand(m) + a.langArgument(typed)
+		command := openCommand(m) + a.LangArgument(typed)
 		blocks = append(blocks, fmt.Sprintf("[%s] %s\n  %s\n  %s\n",
 			m.Kind.Name().In(lang), m.Title.In(lang), query.Excerpt(m.Text.In(lang)), command))
 	}
-	return a.printf("%s", strings.Join(blocks, "\n"))
+	return a.Printf("%s", strings.Join(blocks, "\n"))
 }
 
 // openCommand returns the command that opens an entry alone.

@@ -30,34 +30,34 @@ const showExample = `  lockstep show redis/02 > mine.scn{{
   lockstep show redis/plain > lock.go
   lockstep show impl/plain/internal/herd.diff`
 
-func (a *app) showCommand() *cobra.Command {
+func (a *App) showCommand() *cobra.Command {
 	var full bool
 	cmd := &cobra.Command{
 		Use:               "show ID|KIND|FILE",
 		Short:             "Print a lesson's scenario file, or a lock's source",
 		Long:              showLong,
 		Example:           showExample,
-		Args:              oneScenario,
-		ValidArgsFunction: completeKinds(func(kind string) bool { return plain.File(kind) != "" }),
+		Args:              OneScenario,
+		ValidArgsFunction: CompleteKinds(func(kind string) bool { return plain.File(kind) != "" }),
 	}
 	cmd.Flags().BoolVar(&full, "full", false, "include marks, questions and recorded traces")
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
 		if source, err := impl.Source(sourceFile(args[0])); err == nil {
-			return a.printf("%s", source)
+			return a.Printf("%s", source)
 		}
-		sc, err := openScenario(args[0])
+		sc, err := OpenScenario(args[0])
 		if err != nil {
 			return explainShow(args[0], err)
 		}
-		if source := added.Scenarios.Source(sc.ID, a.lang); source != "" {
-			return a.printf("%s", source) // an incident's marks follow steps, so they survive a changed duration
+		if source := added.Scenarios.Source(sc.ID, a.Lang); source != "" {
+			return a.Printf("%s", source) // an incident's marks follow steps, so they survive a changed duration
 		}
 		if full {
-			return a.printf("%s", sc.Text())
+			return a.Printf("%s", sc.Text())
 		}
-		return a.printf("%s\n", editable(sc))
+		return a.Printf("%s\n", editable(sc))
 	}
-	return interruptible(cmd)
+	return Interruptible(cmd)
 }
 
 // sourceFile returns the file of a kind, or else the name as a path within the module.

@@ -19,13 +19,13 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// subject is what a command shows: a lesson, a run of the matrix, a scenario file or a
+// Subject is what a command shows: a lesson, a run of the matrix, a scenario file or a
 // recorded run, with the variant and change that the flags ask for.
-type subject struct {
+type Subject struct {
 	runpage.Source
-	setup catalog.Setup
-	// lib is the library behind Source. It is nil unless the subject is a scenario.
-	lib *library.Library
+	Setup catalog.Setup
+	// Lib is the library behind Source. It is nil unless the subject is a scenario.
+	Lib *library.Library
 	// rounds takes its place if the subject is a run of a round.
 	rounds *library.Library
 
@@ -33,18 +33,18 @@ type subject struct {
 	isPhase  bool                             // the setup names a phase of the route in place of a variant
 	asked    string                           // the phase as --variant has named it, which the route may lack
 	recorded *recording.Stored                // a user's recorded run
-	write    func(io.Writer, i18n.Lang) error // writes the shipped runs of a real library as text
+	Write    func(io.Writer, i18n.Lang) error // writes the shipped runs of a real library as text
 }
 
-// findSubject reads what name stands for and checks the flags against it.
-func findSubject(name string, m *momentFlags) (*subject, error) {
-	if isRecording(name) {
+// FindSubject reads what name stands for and checks the flags against it.
+func FindSubject(name string, m *MomentFlags) (*Subject, error) {
+	if IsRecording(name) {
 		r, err := openRecording(name, m)
 		if err != nil {
 			return nil, err
 		}
 		src := runpage.Source{Library: added.Content(library.WithRecording(name, r)), ID: library.RecordedID, File: name}
-		return &subject{Source: src, setup: catalog.Setup{Lesson: src.ID}, recorded: r}, nil
+		return &Subject{Source: src, Setup: catalog.Setup{Lesson: src.ID}, recorded: r}, nil
 	}
 	if s, err := added.Scenarios.Recorded(name, m); s != nil || err != nil {
 		return s, err
@@ -54,9 +54,9 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 		return nil, err
 	}
 	src, lib := sourceOf(name, sc)
-	phases, asked := phaseNames(src), m.variant
-	if src.File == "" && m.variant != catalog.FixPhase && duel.Retired(src.ID, m.variant) {
-		m.variant = catalog.AttackPhase
+	phases, asked := phaseNames(src), m.Variant
+	if src.File == "" && m.Variant != catalog.FixPhase && duel.Retired(src.ID, m.Variant) {
+		m.Variant = catalog.AttackPhase
 	}
 	if err := m.checkVariant(sc, phases); err != nil {
 		return nil, err
@@ -69,7 +69,7 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 		return nil, err
 	}
 	setup.Variant = cmp.Or(setup.Variant, sc.Variants[0].Name.Text)
-	return &subject{Source: src, setup: setup, lib: lib}, nil
+	return &Subject{Source: src, Setup: setup, Lib: lib}, nil
 }
 
 // sourceOf returns the source of a scenario that was opened by name, and the library behind it.
@@ -85,29 +85,29 @@ func sourceOf(name string, sc *script.Scenario) (runpage.Source, *library.Librar
 
 // prepare prints the notices of all variants and of added faults, and runs a scenario file for its verdicts.
 // It fails if the file's puzzle is refused.
-func (a *app) prepare(ctx context.Context, s *subject, m *momentFlags) error {
-	if s.lib == nil {
+func (a *App) prepare(ctx context.Context, s *Subject, m *MomentFlags) error {
+	if s.Lib == nil {
 		return nil
 	}
 	a.noteParams(ctx, s.Scenario, "", m)
-	if len(m.faults) > 0 {
-		if r, err := a.runVariant(ctx, s.Scenario, m, s.setup.Variant, 0); err == nil { // the command reports an error
-			noticeEach(a, r.Missed)
+	if len(m.Faults) > 0 {
+		if r, err := a.runVariant(ctx, s.Scenario, m, s.Setup.Variant, 0); err == nil { // the command reports an error
+			NoticeEach(a, r.Missed)
 		}
 	}
-	noticeEach(a, s.lib.Prepare(ctx))
+	NoticeEach(a, s.Lib.Prepare(ctx))
 	if !s.Scenario.IsPuzzle() {
 		return nil
 	}
-	defer a.progress("")
-	_, err := s.lib.Solve(ctx, a.solver().Progress)
+	defer a.Progress("")
+	_, err := s.Lib.Solve(ctx, a.solver().Progress)
 	return err
 }
 
-// openSubject finds and prepares a subject.
-func (a *app) openSubject(ctx context.Context, name string, m *momentFlags) (*subject, error) {
-	m.puzzleLang = a.lang
-	s, err := findSubject(name, m)
+// OpenSubject finds and prepares a subject.
+func (a *App) OpenSubject(ctx context.Context, name string, m *MomentFlags) (*Subject, error) {
+	m.puzzleLang = a.Lang
+	s, err := FindSubject(name, m)
 	if err != nil {
 		return nil, err
 	}
@@ -117,21 +117,21 @@ func (a *app) openSubject(ctx context.Context, name string, m *momentFlags) (*su
 	return s, a.prepare(ctx, s, m)
 }
 
-// resolveID returns the full ID of the lesson or the incident that a user names.
-func resolveID(name string) (string, error) {
+// ResolveID returns the full ID of the lesson or the incident that a user names.
+func ResolveID(name string) (string, error) {
 	if id, err := added.Scenarios.Resolve(name); id != "" || err != nil {
 		return id, err
 	}
 	return library.Resolve(name)
 }
 
-// openAsAsked is like [openScenario], but opens an incident's puzzle if --variant names a part of that.
-func openAsAsked(name string, m *momentFlags) (*script.Scenario, error) {
-	sc, err := openScenario(name)
+// openAsAsked is like [OpenScenario], but opens an incident's puzzle if --variant names a part of that.
+func openAsAsked(name string, m *MomentFlags) (*script.Scenario, error) {
+	sc, err := OpenScenario(name)
 	if err != nil || scenarios.IsFile(name) {
 		return sc, err
 	}
-	inPuzzle := m.variant == catalog.AttackPhase || m.variant == catalog.PatchPhase || namesRun(name, m)
+	inPuzzle := m.Variant == catalog.AttackPhase || m.Variant == catalog.PatchPhase || namesRun(name, m)
 	if inPuzzle {
 		if puzzle, err := added.Scenarios.Puzzle(sc.ID, m.puzzleLang); puzzle != nil || err != nil {
 			return puzzle, err
@@ -140,8 +140,8 @@ func openAsAsked(name string, m *momentFlags) (*script.Scenario, error) {
 	return sc, nil
 }
 
-// openScenario opens a lesson, an incident, a file, or the scenario of a run of the board, the matrix or a real library.
-func openScenario(name string) (*script.Scenario, error) {
+// OpenScenario opens a lesson, an incident, a file, or the scenario of a run of the board, the matrix or a real library.
+func OpenScenario(name string) (*script.Scenario, error) {
 	if sc, err := added.Scenarios.Open(name); sc != nil || err != nil {
 		return sc, err
 	}
@@ -149,14 +149,14 @@ func openScenario(name string) (*script.Scenario, error) {
 		if strings.HasPrefix(name, catalog.BoardPrefix) {
 			return builtInScenario(name)
 		}
-		id, err := resolveID(name)
+		id, err := ResolveID(name)
 		if err != nil {
 			return nil, err
 		}
 		return builtInScenario(id)
 	}
 	sc, err := scenarios.Open(name)
-	if _, invalid := errors.AsType[script.Errors](err); invalid && isRecording(name) {
+	if _, invalid := errors.AsType[script.Errors](err); invalid && IsRecording(name) {
 		err = fmt.Errorf("%s is JSON, not a scenario: %s open a recorded run",
 			script.Printable(name), forThisProgram("play, export{{ and web}}"))
 	}

@@ -48,19 +48,19 @@ const trainingExample = `  lockstep training
 type trainingFlags struct {
 	dir    string
 	plan   bool
-	screen *screenFlags
+	screen *ScreenFlags
 	writer outfile.Writer
 }
 
 // add adds the flags that training and interview share.
 func (f *trainingFlags) add(cmd *cobra.Command, outputUsage string) {
-	cmd.Flags().VarP(outputPath{&f.dir}, "output", "o", outputUsage)
-	cmd.Flags().BoolVar(&f.writer.Force, "force", false, forceUsage)
+	cmd.Flags().VarP(OutputPath{&f.dir}, "output", "o", outputUsage)
+	cmd.Flags().BoolVar(&f.writer.Force, "force", false, ForceUsage)
 	cmd.Flags().BoolVar(&f.plan, "plan", false, "print the plan, as a start for your own")
-	completeFunc(cmd, "output", cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs))
+	CompleteFunc(cmd, "output", cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs))
 }
 
-func (a *app) trainingCommand() *cobra.Command {
+func (a *App) trainingCommand() *cobra.Command {
 	f := &trainingFlags{}
 	cmd := &cobra.Command{
 		Use:               "training [30|60|90|java|FILE]",
@@ -68,7 +68,7 @@ func (a *app) trainingCommand() *cobra.Command {
 		Long:              trainingLong,
 		Example:           trainingExample,
 		Args:              func(cmd *cobra.Command, args []string) error { return atMostOne(cmd, args, "plan") },
-		ValidArgsFunction: firstOnly(completePlan),
+		ValidArgsFunction: FirstOnly(completePlan),
 	}
 	f.screen = addScreenFlags(cmd)
 	f.add(cmd, "write the slides and handouts into the folder `DIR`")
@@ -92,31 +92,31 @@ func completePlan(_ *cobra.Command, _ []string, word string) ([]cobra.Completion
 	return plans, cobra.ShellCompDirectiveDefault
 }
 
-func (a *app) train(ctx context.Context, name string, f *trainingFlags) error {
-	opts := a.screenOptions(f.screen)
+func (a *App) train(ctx context.Context, name string, f *trainingFlags) error {
+	opts := a.ScreenOptions(f.screen)
 	src, plan, err := readPlan(name, opts.Lang)
 	if err != nil {
 		return err
 	}
 	if f.plan {
-		return a.printf("%s", src)
+		return a.Printf("%s", src)
 	}
 	plan.Solver = a.solver()
 	s, err := plan.Build(ctx, opts.Lang)
-	a.progress("")
+	a.Progress("")
 	if err != nil {
 		return err
 	}
 	for i := range s.Parts {
 		if p := &s.Parts[i]; p.Needs > p.Minutes {
-			a.notice(fmt.Sprintf("%q takes about %d minutes, and the plan gives it %d", p.Title, p.Needs, p.Minutes))
+			a.Notice(fmt.Sprintf("%q takes about %d minutes, and the plan gives it %d", p.Title, p.Needs, p.Minutes))
 		}
 	}
-	noticeEach(a, slices.Concat(s.Notices, failedExpectations(s)))
+	NoticeEach(a, slices.Concat(s.Notices, failedExpectations(s)))
 	switch {
 	case f.dir != "":
 		return a.writeTraining(ctx, s, f)
-	case !a.terminal():
+	case !a.Terminal():
 		return a.printAgenda(s)
 	}
 	opts.Trainer, opts.Interviewer = sessionTrainings{name, s}, sessionInterviewer{}

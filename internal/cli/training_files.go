@@ -39,7 +39,7 @@ func (f *trainingFlags) check(writes bool) error {
 	case !writes && f.writer.Force:
 		return errors.New("--force applies only to -o")
 	case writes:
-		return checkFolder("-o", f.dir)
+		return CheckFolder("-o", f.dir)
 	}
 	return nil
 }
@@ -64,7 +64,7 @@ func failedExpectations(s *agenda.Training) (notices []string) {
 	return notices
 }
 
-func (a *app) writeTraining(ctx context.Context, s *agenda.Training, f *trainingFlags) error {
+func (a *App) writeTraining(ctx context.Context, s *agenda.Training, f *trainingFlags) error {
 	rendered, err := slides.Files(ctx, s)
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return err
@@ -74,7 +74,7 @@ func (a *app) writeTraining(ctx context.Context, s *agenda.Training, f *training
 		return err
 	}
 	removed, err := removeOldSheets(f.dir, rendered, s.Lang)
-	return errors.Join(a.printf("%s%s", report, removed), err)
+	return errors.Join(a.Printf("%s%s", report, removed), err)
 }
 
 // optionalSheets are the pages that only some workshops have.
@@ -118,12 +118,12 @@ func writePages(w outfile.Writer, dir string, pages []slides.File, lang i18n.Lan
 }
 
 // printAgenda prints when each part begins, its minutes and its title.
-func (a *app) printAgenda(s *agenda.Training) error {
+func (a *App) printAgenda(s *agenda.Training) error {
 	var b strings.Builder
 	for i := range s.Parts {
 		p := &s.Parts[i]
 		fmt.Fprintf(&b, i18n.New("  %d:%02d  %3d min  %s\n", "  %d:%02d  %3d 分钟  %s\n").In(s.Lang), p.Start/60, p.Start%60, p.Minutes, p.Title)
 	}
 	hint := i18n.New("In a terminal, this command presents the workshop. With -o DIR it writes the slides.", "在终端里运行这条命令即可演示；加上 -o DIR 则导出幻灯片。")
-	return a.printf("%s\n\n%s\n%s\n", s.Title, &b, hint.In(s.Lang))
+	return a.Printf("%s\n\n%s\n%s\n", s.Title, &b, hint.In(s.Lang))
 }

@@ -120,7 +120,7 @@ func TestTraining_removesOnlyUneditedSheets(t *testing.T) {
 
 func TestTraining_presents(t *testing.T) {
 	var session *agenda.Training
-	a := &app{out: &pipeWriter{w: io.Discard}, errOut: io.Discard, language: language{lang: i18n.English}, terminal: func() bool { return true }}
+	a := &App{Out: &PipeWriter{W: io.Discard}, ErrOut: io.Discard, Language: Language{Lang: i18n.English}, Terminal: func() bool { return true }}
 	a.show = func(ctx context.Context, _ *catalog.Content, opts tui.Options) (err error) {
 		trainer := opts.Trainer
 		session, err = trainer.Training(ctx, trainer.Presents(), i18n.Chinese)

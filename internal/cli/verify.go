@@ -39,14 +39,14 @@ cannot be a fair puzzle is invalid.
 --update records new traces and formats the files, but skips any file with a
 failing expectation.`
 
-func (a *app) verifyCommand() *cobra.Command {
+func (a *App) verifyCommand() *cobra.Command {
 	var update bool
 	cmd := &cobra.Command{
 		Use:               "verify [PATH…]",
 		Short:             "Replay scenarios and check their expectations",
 		Long:              verifyLong,
 		Example:           "  lockstep verify\n  lockstep verify redis/02 mine.scn\n  lockstep verify --update scenarios/",
-		Args:              refuseAddresses,
+		Args:              RefuseAddresses,
 		ValidArgsFunction: completeScenarios,
 	}
 	cmd.Flags().BoolVar(&update, "update", false, "record new traces in the files")
@@ -55,12 +55,12 @@ func (a *app) verifyCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		v := &verification{app: a, update: update, unreadable: len(problems)}
+		v := &verification{App: a, update: update, unreadable: len(problems)}
 		if realdb.From(cmd.Context()) != nil {
-			v.database = " " + databaseFlag + " URL"
+			v.database = " " + DatabaseFlag + " URL"
 		}
 		for _, p := range problems {
-			v.complain(p)
+			v.Complain(p)
 		}
 		if len(targets) == 0 {
 			return errReported
@@ -72,7 +72,7 @@ func (a *app) verifyCommand() *cobra.Command {
 		}
 		return v.finish()
 	}
-	return interruptible(cmd)
+	return Interruptible(cmd)
 }
 
 // targets expands the arguments to IDs and files. Unreadable paths are returned as problems
@@ -108,13 +108,13 @@ func embeddedIDs(name string) ([]string, error) {
 	if hasExtras && strings.TrimSuffix(name, "/")+"/" == catalog.IncidentPrefix {
 		return added.Scenarios.Incidents(), nil
 	}
-	id, err := resolveID(name)
+	id, err := ResolveID(name)
 	return []string{id}, err
 }
 
 // verification tallies the results.
 type verification struct {
-	*app
+	*App
 	update              bool
 	database            string // the words that repeat --database in a command, or empty
 	scenarios, variants int
@@ -147,7 +147,7 @@ func (v *verification) verify(ctx context.Context, name string, named bool) erro
 		v.skipped++
 		return v.report("skipped", name, "it "+scenarios.Misfit(sc, server.Store()))
 	}
-	noticeEach(v.app, runner.Doubts(sc, "", nil))
+	NoticeEach(v.App, runner.Doubts(sc, "", nil))
 	report, err := scenarios.Replay(ctx, sc)
 	if err != nil {
 		return v.unusable(ctx, name, err)
@@ -158,7 +158,7 @@ func (v *verification) verify(ctx context.Context, name string, named bool) erro
 		changed, err := report.Update(name)
 		if err != nil {
 			v.unsaved++
-			v.complain(err)
+			v.Complain(err)
 			return v.report("UNSAVED", name, "its expectations hold, but nothing was recorded")
 		}
 		if changed {
@@ -239,14 +239,14 @@ func (v *verification) unusable(ctx context.Context, name string, err error) err
 		return err
 	}
 	v.invalid++
-	v.complain(err)
+	v.Complain(err)
 	return v.report("INVALID", name)
 }
 
 // report prints a scenario's result, with its details indented below.
 func (v *verification) report(word, name string, details ...string) error {
 	lines := append([]string{script.Printable(name)}, details...)
-	return v.printf("%-8s %s\n", word, strings.Join(lines, "\n         "))
+	return v.Printf("%-8s %s\n", word, strings.Join(lines, "\n         "))
 }
 
 func (v *verification) finish() error {
@@ -254,7 +254,7 @@ func (v *verification) finish() error {
 	if v.skipped > 0 {
 		files += fmt.Sprintf(" (%d skipped)", v.skipped)
 	}
-	if err := v.printf("%s, %s: %s\n", files, i18n.Plural(v.variants, "variant"), v.outcome()); err != nil {
+	if err := v.Printf("%s, %s: %s\n", files, i18n.Plural(v.variants, "variant"), v.outcome()); err != nil {
 		return err
 	}
 	switch {
@@ -263,7 +263,7 @@ func (v *verification) finish() error {
 	case v.skipped == v.scenarios:
 		return errors.New("every scenario was skipped: name one that can run here")
 	case v.failed > 0:
-		return fmt.Errorf("%w: %s", errDiffers, i18n.Plural(v.failed, "scenario"))
+		return fmt.Errorf("%w: %s", ErrDiffers, i18n.Plural(v.failed, "scenario"))
 	}
 	return nil
 }

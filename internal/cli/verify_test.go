@@ -158,7 +158,7 @@ func TestVerify_namedIncidentNeedsServer(t *testing.T) {
 func TestSolvingProgress_inAPipe(t *testing.T) {
 	var log strings.Builder
 	var at time.Time
-	progress := (&app{errOut: &log}).solvingProgress(func() time.Time { return at })
+	progress := (&App{ErrOut: &log}).solvingProgress(func() time.Time { return at })
 	for positions := range 12 {
 		progress("bug", positions)
 		at = at.Add(time.Second)

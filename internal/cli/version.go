@@ -8,12 +8,12 @@ import (
 	"github.com/spf13/cobra"
 )
 
-func (a *app) versionCommand() *cobra.Command {
+func (a *App) versionCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "version",
 		Short: "Print the version",
 		Args:  noArgs,
-		RunE:  func(*cobra.Command, []string) error { return a.printf("%s\n", version()) },
+		RunE:  func(*cobra.Command, []string) error { return a.Printf("%s\n", version()) },
 	}
 }
 

@@ -26,20 +26,20 @@ end it with "//lockstep:bare-wait" and the reason.
 
 Exit status: 0 if the rules hold, 1 if not, 2 if the code cannot be read.`
 
-func (a *app) vetCommand() *cobra.Command {
+func (a *App) vetCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "vet DIR|FILE...",
 		Short:   "Check that your own lock can run in virtual time",
 		Long:    vetLong,
-		Args:    refuseAddresses,
+		Args:    RefuseAddresses,
 		Example: "  lockstep vet ./mylock\n  lockstep vet mutex.go --format json",
 	}
-	format := addFormat(cmd)
+	format := AddFormat(cmd)
 	cmd.RunE = func(_ *cobra.Command, args []string) error { return a.vet(args, *format) }
-	return interruptible(cmd)
+	return Interruptible(cmd)
 }
 
-func (a *app) vet(paths []string, format formatFlag) error {
+func (a *App) vet(paths []string, format FormatFlag) error {
 	if len(paths) == 0 {
 		return errors.New("vet needs a folder or a Go file, such as ./mylock")
 	}
@@ -52,24 +52,24 @@ func (a *app) vet(paths []string, format formatFlag) error {
 		err = a.writeVet(r, format)
 	}
 	if err == nil && len(r.Breaches) > 0 {
-		err = fmt.Errorf("%w: breaches of the rules: %d", errDiffers, len(r.Breaches))
+		err = fmt.Errorf("%w: breaches of the rules: %d", ErrDiffers, len(r.Breaches))
 	}
 	return err
 }
 
-func (a *app) writeVet(r vet.Report, format formatFlag) error {
-	if format == formatJSON {
-		return json.NewEncoder(a.out).Encode(struct {
+func (a *App) writeVet(r vet.Report, format FormatFlag) error {
+	if format == FormatJSON {
+		return json.NewEncoder(a.Out).Encode(struct {
 			Version int  `json:"version"`
 			OK      bool `json:"ok"`
 			vet.Report
 		}{1, len(r.Breaches) == 0, r})
 	}
 	if len(r.Breaches) == 0 {
-		return a.printf("ok: the three rules hold (files checked: %d)\n", r.Files)
+		return a.Printf("ok: the three rules hold (files checked: %d)\n", r.Files)
 	}
 	for _, b := range r.Breaches {
-		if err := a.printf("%s\n", oneLine(b.String())); err != nil {
+		if err := a.Printf("%s\n", OneLine(b.String())); err != nil {
 			return err
 		}
 	}

@@ -36,27 +36,27 @@ var (
 )
 
 type webFlags struct {
-	momentFlags
+	MomentFlags
 	port   int
 	noOpen bool
 }
 
-func (a *app) webCommand() *cobra.Command {
+func (a *App) webCommand() *cobra.Command {
 	var f webFlags
 	cmd := &cobra.Command{
 		Use:               "web [ID|FILE]",
 		Short:             "Open the lessons in the browser, to change and break runs",
 		Long:              webLong,
 		Example:           webExample,
-		ValidArgsFunction: completeScenario,
+		ValidArgsFunction: CompleteScenario,
 		Args: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case f.port < 0 || f.port > 65535:
 				return fmt.Errorf("--port: %d is not between 0 and 65535", f.port)
-			case len(args) == 0 && f.variant == "" && f.at == "" && f.change().IsZero():
+			case len(args) == 0 && f.Variant == "" && f.At == "" && f.Change().IsZero():
 				return nil
 			}
-			return oneScenario(cmd, args)
+			return OneScenario(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, stop := signal.NotifyContext(cmd.Context(), syscall.SIGHUP)
@@ -64,22 +64,22 @@ func (a *app) webCommand() *cobra.Command {
 			return a.web(ctx, args, &f)
 		},
 	}
-	f.add(cmd)
+	f.Add(cmd)
 	cmd.Flags().IntVar(&f.port, "port", 0, "`NUMBER` of the port (default: a free one)")
 	cmd.Flags().BoolVar(&f.noOpen, "no-open", false, "print the address without opening a browser")
-	completeFunc(cmd, "port", cobra.NoFileCompletions)
+	CompleteFunc(cmd, "port", cobra.NoFileCompletions)
 	return cmd
 }
 
-func (a *app) web(ctx context.Context, args []string, f *webFlags) error {
-	config := server.Config{Port: f.port, Log: a.errOut, Lang: a.pageLang()}
+func (a *App) web(ctx context.Context, args []string, f *webFlags) error {
+	config := server.Config{Port: f.port, Log: a.ErrOut, Lang: a.PageLang()}
 	var setup catalog.Setup
 	if len(args) == 1 {
-		s, err := a.openSubject(ctx, args[0], &f.momentFlags)
+		s, err := a.OpenSubject(ctx, args[0], &f.MomentFlags)
 		if err != nil {
 			return err
 		}
-		setup = (catalog.Setup{Lesson: s.ID, Variant: f.variant, Change: f.change()})
+		setup = (catalog.Setup{Lesson: s.ID, Variant: f.Variant, Change: f.Change()})
 		if s.File != "" {
 			config.Own, config.Reopen = &s.Source, reopener(s.File)
 		}
@@ -89,18 +89,18 @@ func (a *app) web(ctx context.Context, args []string, f *webFlags) error {
 		return err
 	}
 	defer srv.Close()
-	address, lang := srv.URL(), a.lang
+	address, lang := srv.URL(), a.Lang
 	if len(args) == 1 {
-		if address, err = srv.URLOf(ctx, setup, f.at); err != nil {
+		if address, err = srv.URLOf(ctx, setup, f.At); err != nil {
 			return err
 		}
 	}
-	if err := a.printf("%s\n", address); err != nil {
+	if err := a.Printf("%s\n", address); err != nil {
 		return err
 	}
-	fmt.Fprintln(a.errOut, webServing.In(lang))
+	fmt.Fprintln(a.ErrOut, webServing.In(lang))
 	if !f.noOpen {
-		openBrowser(srv.Ticket(address), func() { fmt.Fprintln(a.errOut, webNoBrowser.In(lang)) })
+		openBrowser(srv.Ticket(address), func() { fmt.Fprintln(a.ErrOut, webNoBrowser.In(lang)) })
 	}
 	return srv.Serve(ctx)
 }
@@ -108,13 +108,13 @@ func (a *app) web(ctx context.Context, args []string, f *webFlags) error {
 // reopener returns a function that reads a file anew, without repeating its notices.
 func reopener(file string) func(context.Context) (runpage.Source, error) {
 	return func(ctx context.Context) (runpage.Source, error) {
-		s, err := findSubject(file, &momentFlags{})
+		s, err := FindSubject(file, &MomentFlags{})
 		if err != nil {
 			return runpage.Source{}, err
 		}
-		if s.lib != nil {
-			s.lib.Prepare(ctx)
-			_, err = s.lib.Solve(ctx, nil)
+		if s.Lib != nil {
+			s.Lib.Prepare(ctx)
+			_, err = s.Lib.Solve(ctx, nil)
 		}
 		return s.Source, err
 	}
