@@ -7,6 +7,7 @@ import (
 	"syscall"
 
 	"github.com/lockstep-sim/lockstep/internal/cli"
+	_ "github.com/lockstep-sim/lockstep/internal/extras/commands" // adds the extras
 )
 
 func main() {

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	_ "github.com/lockstep-sim/lockstep/internal/extras/commands"
 	"github.com/lockstep-sim/lockstep/internal/web/site"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 )

@@ -1,8 +1,0 @@
-//go:build !unix
-
-package cli
-
-import "os/exec"
-
-// detach has nothing to do, because a program with windows does not share the console.
-func detach(*exec.Cmd) {}
