@@ -17,8 +17,10 @@ import (
 // coreAlone returns extras that add nothing. The flags --if and --set are then missing, so no run has a change.
 func coreAlone() Extras {
 	return Extras{
-		Commands:  func(*App, map[string]*cobra.Command) []*cobra.Command { return nil },
-		Content:   func(lib *library.Library) *catalog.Content { return &catalog.Content{Library: lib} },
+		Commands: func(*App, map[string]*cobra.Command) []*cobra.Command { return nil },
+		Content: func(lib *library.Library) *catalog.Content {
+			return &catalog.Content{Library: lib, NoExercises: true}
+		},
 		Session:   func(runpage.Source) func() (string, error) { return func() (string, error) { return "", nil } },
 		IsChinese: func(string) bool { return false },
 		AddDriver: func(*App, *cobra.Command) Driver { return nil },

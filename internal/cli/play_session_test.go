@@ -38,9 +38,12 @@ func inSession(t *testing.T, use func(*catalog.Content), args ...string) string 
 func TestSession_hasEveryPart(t *testing.T) {
 	inSession(t, func(c *catalog.Content) {
 		for field, part := range reflect.ValueOf(*c).Fields() {
-			if part.IsNil() {
+			if part.Kind() != reflect.Bool && part.IsNil() {
 				t.Errorf("the session lacks its %s", field.Name)
 			}
+		}
+		if c.NoExercises {
+			t.Error("the session offers no exercises")
 		}
 		if path := c.Path(); len(path) == 0 || c.Phases(path[0]) == nil {
 			t.Errorf("the course %v has no duels", path)

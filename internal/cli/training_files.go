@@ -65,6 +65,7 @@ func failedExpectations(s *agenda.Training) (notices []string) {
 }
 
 func (a *App) writeTraining(ctx context.Context, s *agenda.Training, f *trainingFlags) error {
+	s.NoBrowser = !hasExtras
 	rendered, err := slides.Files(ctx, s)
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return err

@@ -35,6 +35,7 @@ type slide struct {
 	Blocks               []catalog.Block
 	Dial                 *dial
 	Game                 *game
+	OffersWeb            bool
 
 	// The slides that a vote links are given by their distance from this one.
 	Options []option // of a vote
@@ -124,6 +125,7 @@ func (t *training) slides() []slide {
 	end := 60 * t.Minutes
 	return append(deck, slide{
 		Kind: "close", Opens: true, Heading: t.say("close"), Cue: t.say("cueClose"), From: end, To: end,
+		OffersWeb: !t.NoBrowser,
 	})
 }
 

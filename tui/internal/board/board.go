@@ -94,11 +94,14 @@ func (b *board) list() []entry {
 			b.chosen = 0
 		}})
 	}
-	needs := cells.Wrap(cells.Line{{Text: app.Text(catalog.OwnNeeds), Look: looks.Dim}}, width(app)-4)
-	all = append(all, entry{text: catalog.ToPartTwo, open: b.goOn}, entry{
-		text: catalog.OwnTitle, open: func() { launcher.OpenOwn(app) },
-		below: cells.Indent(needs, cells.Blank(2), cells.Blank(2)),
-	})
+	all = append(all, entry{text: catalog.ToPartTwo, open: b.goOn})
+	if !app.Library.NoExercises {
+		needs := cells.Wrap(cells.Line{{Text: app.Text(catalog.OwnNeeds), Look: looks.Dim}}, width(app)-4)
+		all = append(all, entry{
+			text: catalog.OwnTitle, open: func() { launcher.OpenOwn(app) },
+			below: cells.Indent(needs, cells.Blank(2), cells.Blank(2)),
+		})
+	}
 	return slices.Concat(all, againEntries(app, b.lessons), furtherEntries(app, catalog.BoardID))
 }
 

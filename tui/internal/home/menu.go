@@ -38,7 +38,7 @@ func (s *Screen) offeredMenu() (menu []menuItem) {
 			help: i18n.New("the exercises", "动手练习"), open: func() { launcher.OpenExercises(app, s.lessonID()) },
 		})
 	}
-	if app.Library.BuildsLock() {
+	if app.Library.OffersOwn() {
 		menu = slices.Insert(menu, 0, menuItem{
 			key: "w", name: i18n.New("Write a lock", "手写一把锁"), note: i18n.New("Go, Java, Python", "Go、Java、Python"),
 			about: i18n.Sprintf("%s. %s", "%s。%s", catalog.OwnTitle, catalog.OwnNeeds),

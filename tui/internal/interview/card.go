@@ -67,7 +67,7 @@ func (r *round) addPrompt(s *sheet) {
 	}
 	s.text(prompt, looks.Dim)
 	s.end(0)
-	if r.card().Code != "" && r.app.Library.BuildsLock() {
+	if r.card().Code != "" && r.app.Library.OffersOwn() {
 		s.blank()
 		s.prose(nil, catalog.Invitation.In(r.app.Lang))
 	}

@@ -22,6 +22,8 @@ type Training struct {
 	Setup, LabSheet string
 	// Notices warn of what may surprise the plan's author, such as a slide with too much code.
 	Notices []string
+	// NoBrowser keeps the last slide from naming lockstep web, for a program that lacks it.
+	NoBrowser bool
 }
 
 // Kind says what happens in a part.

@@ -118,5 +118,8 @@ var Invitation = i18n.Sprintf("**%s**\\\n`%s`\\\n`--in java` and `--in python` n
 // BuildsLock reports whether the course builds a lock. Only such a course has a board and invitations.
 func (c *Content) BuildsLock() bool { return len(c.Approaches()) > 0 }
 
+// OffersOwn reports whether the views invite the learner to write a lock.
+func (c *Content) OffersOwn() bool { return c.BuildsLock() && !c.NoExercises }
+
 // Invites reports whether a lesson finishes the course's lock, and so ends with the [Invitation].
-func (c *Content) Invites(lesson string) bool { return c.BuildsLock() && lesson == finishesLock }
+func (c *Content) Invites(lesson string) bool { return c.OffersOwn() && lesson == finishesLock }

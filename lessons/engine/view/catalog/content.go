@@ -14,6 +14,9 @@ type Content struct {
 	Lab      Lab      // what-if
 	Practice Practice // the exercises
 
+	// NoExercises says that the program lacks lockstep practice. Otherwise a view without Practice names its commands.
+	NoExercises bool
+
 	// Find returns the texts that match a query, best first.
 	Find func(query string) []Findable
 
