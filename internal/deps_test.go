@@ -22,6 +22,7 @@ type rules struct {
 	only      map[string][]string // by folder: all that it may import from outside itself
 	onlyBy    map[string][]string // by folder: all that may import it from outside
 	parts     map[string][]string // by package: the packages below it, each of which may import those before it
+	extras    []string            // folders that only each other may import
 	testsOnly []string
 }
 
@@ -40,6 +41,8 @@ func parseRules(doc string) rules {
 		folder, _, _ := strings.Cut(line, " ")
 		if folders, ok := strings.CutPrefix(line, "only tests import"); ok {
 			r.testsOnly = strings.Fields(folders)
+		} else if folders, ok := strings.CutPrefix(line, "only extras import"); ok {
+			r.extras = strings.Fields(folders)
 		} else if _, allowed, ok := strings.Cut(line, " imports only "); ok {
 			r.only[folder] = strings.Fields(allowed)
 		} else if _, importers, ok := strings.Cut(line, " is imported only by "); ok {
@@ -74,6 +77,8 @@ func (r rules) forbid(pkg, imported string) string {
 		return ""
 	case within(imported, r.testsOnly...):
 		return "it is for tests only"
+	case within(imported, r.extras...) && !within(pkg, r.extras...):
+		return "it is an extra, which can be taken out"
 	case from == 0 || to == 0:
 		return "one of the two has no floor"
 	case from < to:
@@ -115,7 +120,7 @@ func TestImports_followFloors(t *testing.T) {
 	if len(r.only) == 0 || len(r.onlyBy) == 0 || len(r.parts) == 0 || len(r.testsOnly) == 0 {
 		t.Fatalf("docs/architecture.md gives only these rules: %+v", r)
 	}
-	named := slices.Clone(r.testsOnly)
+	named := slices.Concat(r.testsOnly, r.extras)
 	for folder := range r.floors {
 		named = append(named, folder)
 	}
@@ -141,7 +146,10 @@ func TestImports_followFloors(t *testing.T) {
 // The rules must keep the extras out of the core, however the page is edited.
 func TestImports_coreNeedsNoExtra(t *testing.T) {
 	r := parseRules(readText(t, "docs/architecture.md"))
-	extras := []string{"internal", "sim/search", "sim/driverhost", "sim/breaktest"}
+	extras := []string{
+		"sim/search", "sim/driverhost", "sim/breaktest",
+		"internal/practice", "internal/extras", "internal/web/site", "internal/web/server",
+	}
 	for _, file := range sourceFiles(t) {
 		pkg := path.Dir(file)
 		if within(pkg, extras...) || within(pkg, r.testsOnly...) {
@@ -151,6 +159,9 @@ func TestImports_coreNeedsNoExtra(t *testing.T) {
 			if r.forbid(pkg, extra) == "" {
 				t.Fatalf("docs/architecture.md lets %s import %s", pkg, extra)
 			}
+		}
+		if !within(pkg, "internal") && r.forbid(pkg, "internal") == "" {
+			t.Fatalf("docs/architecture.md lets %s import internal", pkg)
 		}
 	}
 }
@@ -200,13 +211,15 @@ func sourceFiles(t *testing.T) (files []string) {
 
 func TestRules_forbid(t *testing.T) {
 	r := parseRules("| 3 | `top` |\n| 2 | `mid` |\n| 1 | `low` |\n\n## Import rules\n| 4 | `stray` |\n```\n" +
-		"top/p has the parts a, b\nmid/a imports only low/open\nlow/x is imported only by top\nonly tests import dev\n```\n")
+		"top/p has the parts a, b\nmid/a imports only low/open\nlow/x is imported only by top\nonly tests import dev\n" +
+		"only extras import top/e, mid/e\n```\n")
 	for imports, allowed := range map[string]bool{
 		"top mid": true, "top/a low/b": true, "mid/b mid/a": true, "mid/a low/open/a": true, "mid/a/x mid/a/y": true,
 		"dev top": true, "top low/x": true, "low/x/a low/x": true,
 		"low top": false, "low/a mid": false, "mid/a low": false, "mid low/x": false, "low/y low/x": false,
 		"top dev/a": false, "stray low": false, "top lower": false,
 		"top/p top/p/a": true, "top/p/b top/p/a": true, "top top/p": true,
+		"top/e mid/e/a": true, "top/e mid": true, "dev top/e": true, "top top/e": false, "top mid/e/a": false,
 		"top/p/a top/p/b": false, "top top/p/a": false, "top/p top/p/c": false,
 	} {
 		pkg, imported, _ := strings.Cut(imports, " ")

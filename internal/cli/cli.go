@@ -1,5 +1,6 @@
 // Package cli is the command line: its commands, flags, exit statuses and error messages.
 // Each command has one file, which turns arguments into calls of other packages.
+// The extras add theirs with [Register]; most exported names are for them.
 package cli
 
 import (
