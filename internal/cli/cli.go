@@ -12,7 +12,7 @@ import (
 	"os/signal"
 	"syscall"
 
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/tui"
 )
@@ -45,7 +45,7 @@ type App struct {
 // of the exit statuses in docs/reference/commands.md.
 func Execute(args []string, in io.Reader, out, errOut io.Writer) int {
 	a := &App{In: in, Out: &PipeWriter{W: out}, ErrOut: errOut, show: tui.Run}
-	a.Lang = lessons.FromEnvironment(os.Getenv)
+	a.Lang = syllabus.FromEnvironment(os.Getenv)
 	a.Terminal = func() bool { return isTerminal(in) && CanRedraw(out) }
 	return a.execute(args)
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline/moment"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -23,7 +23,7 @@ type Language struct {
 func (l *Language) addLang(root *cobra.Command) {
 	const usage = "show text in `LANG`: en or zh (default: your locale)"
 	root.PersistentFlags().Func("lang", usage, func(name string) (err error) {
-		l.Lang, err = lessons.ParseLang(name)
+		l.Lang, err = syllabus.ParseLang(name)
 		l.LangGiven = true
 		return err
 	})

@@ -7,7 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -25,7 +25,7 @@ func (a *App) glossaryCommand() *cobra.Command {
 		if len(args) > 0 {
 			return a.explain(strings.Join(args, " "))
 		}
-		page, err := lessons.GlossaryPage(a.Lang)
+		page, err := syllabus.GlossaryPage(a.Lang)
 		if err != nil {
 			return err
 		}
@@ -37,7 +37,7 @@ func (a *App) glossaryCommand() *cobra.Command {
 // explain prints one term, by its ID or by any of its names.
 func (a *App) explain(term string) error {
 	lang := a.AnswerLang(term)
-	terms, err := lessons.Glossary(lang)
+	terms, err := syllabus.Glossary(lang)
 	if err != nil {
 		return err
 	}
@@ -51,6 +51,6 @@ func (a *App) explain(term string) error {
 }
 
 func termIDs(lang i18n.Lang) []string {
-	terms, _ := lessons.Glossary(lang) // the command itself reports an error
+	terms, _ := syllabus.Glossary(lang) // the command itself reports an error
 	return slicex.Map(terms, func(t catalog.Term) string { return t.ID })
 }

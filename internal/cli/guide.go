@@ -9,7 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -37,7 +37,7 @@ func (a *App) guideCommand() *cobra.Command {
 		if len(args) > 0 {
 			return a.printGuidePages(strings.Join(args, " "))
 		}
-		page, err := lessons.GuidePage(a.Lang)
+		page, err := syllabus.GuidePage(a.Lang)
 		if err != nil {
 			return err
 		}

@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -48,7 +48,7 @@ func (a *App) listLessons(lang i18n.Lang) error {
 		}
 		b.WriteString(c.Title + "\n")
 		for _, l := range c.Lessons {
-			fmt.Fprintf(&b, "  %-*s  %s [%s]\n", width, l.ID, l.Title, lessons.Place(l.ID, lang))
+			fmt.Fprintf(&b, "  %-*s  %s [%s]\n", width, l.ID, l.Title, syllabus.Place(l.ID, lang))
 			if l.Question != "" {
 				fmt.Fprintf(&b, "  %-*s  %s\n", width, "", l.Question)
 			}

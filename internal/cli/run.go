@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -125,8 +125,8 @@ func (a *App) printRuns(
 }
 
 // lessonOf returns a scenario's lesson, or nil for a user's file, which has none.
-func lessonOf(sc *script.Scenario, lang i18n.Lang) (*lessons.Lesson, error) {
-	lesson, err := lessons.Load(sc.ID, lang)
+func lessonOf(sc *script.Scenario, lang i18n.Lang) (*syllabus.Lesson, error) {
+	lesson, err := syllabus.Load(sc.ID, lang)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}

@@ -7,13 +7,13 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
 func TestLab_changesADuelsOwnRun(t *testing.T) {
 	lib, ctx := extras.Content(nil), t.Context()
-	for _, id := range sweep.Sample(lessons.Path()) {
+	for _, id := range sweep.Sample(syllabus.Path()) {
 		m, err := lib.Activities(ctx, id)
 		if err != nil {
 			t.Fatal(err)
@@ -89,7 +89,7 @@ func TestLab_firstOfferChangesWhatBreaks(t *testing.T) {
 func TestOpen_unknownDuelRun(t *testing.T) {
 	lib := extras.Content(nil)
 	for _, name := range []string{"move@99", "move@-1", "nothing@0", "@"} {
-		if _, err := lib.Open(t.Context(), lessons.Path()[2], name); err == nil {
+		if _, err := lib.Open(t.Context(), syllabus.Path()[2], name); err == nil {
 			t.Errorf("%s opens", name)
 		}
 	}

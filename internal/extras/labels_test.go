@@ -6,12 +6,12 @@ import (
 	"github.com/rivo/uniseg"
 
 	"github.com/lockstep-sim/lockstep/internal/extras/reallib"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
 func TestLabels_everyVariant(t *testing.T) {
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		var entries []catalog.Lesson
 		for _, c := range Content(nil).Chapters(lang) {
 			entries = append(entries, c.Lessons...)

@@ -2,7 +2,7 @@ package transcript
 
 import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -66,7 +66,7 @@ func (t *transcript) belief(b trace.Belief) string {
 
 func (t *transcript) violation(v trace.Violation) string {
 	name := v.Invariant
-	if title := lessons.Invariant(name, t.opts.Lang); t.opts.Lang != i18n.English {
+	if title := syllabus.Invariant(name, t.opts.Lang); t.opts.Lang != i18n.English {
 		name = title + "（" + name + "）"
 	}
 	return t.format("VIOLATION of %s: %s", "违反规则“%s”：%s", name, t.fact(v.Fact, v.Reason))

@@ -11,7 +11,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -60,7 +60,7 @@ func WriteLesson(ctx context.Context, w io.Writer, results []*runner.Result, opt
 	if l == nil || len(results) == 0 {
 		return WriteAll(w, results, opts)
 	}
-	body, err := lessons.WithMeasures(l.Body(), results)
+	body, err := syllabus.WithMeasures(l.Body(), results)
 	if err != nil {
 		return err
 	}
@@ -100,7 +100,7 @@ func (t *lessonText) explanation() {
 
 // measures writes the measures, unless the lesson's text has its own table.
 func (t *lessonText) measures() error {
-	if lessons.HasMeasures(t.opts.Lesson.Body()) {
+	if syllabus.HasMeasures(t.opts.Lesson.Body()) {
 		return nil
 	}
 	return writeMeasures(t, t.results)

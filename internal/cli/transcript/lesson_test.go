@@ -7,8 +7,8 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/extras"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -21,7 +21,7 @@ func plain(t *testing.T, id string, lang i18n.Lang, faults []string, variants ..
 	if err != nil {
 		t.Fatal(err)
 	}
-	l, err := lessons.Load(sc.ID, lang)
+	l, err := syllabus.Load(sc.ID, lang)
 	if err != nil {
 		t.Fatal(err)
 	}

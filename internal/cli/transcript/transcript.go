@@ -13,7 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline/moment"
@@ -34,7 +34,7 @@ var (
 type Options struct {
 	Lang i18n.Lang
 	// Lesson supplies the title and the narration at marks; nil omits both.
-	Lesson *lessons.Lesson
+	Lesson *syllabus.Lesson
 	// Brief limits the text to owners, beliefs, faults, decisions, writes and violations.
 	Brief bool
 	// At, unless empty, ends the text at a moment; see [moment.Find].
@@ -158,7 +158,7 @@ func (t *transcript) verdict() {
 
 // steps writes the steps up to last, each preceded by the narration of its marks.
 func (t *transcript) steps(last int) {
-	t.narrate(lessons.Start, 0)
+	t.narrate(syllabus.Start, 0)
 	marks := t.tr.Marks()
 	width := len(strconv.Itoa(t.tr.Len()))
 	stops := t.explainedStops()

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -103,9 +103,9 @@ Never told.
 Once more.
 `
 
-func lesson(t *testing.T, title string, lang i18n.Lang) *lessons.Lesson {
+func lesson(t *testing.T, title string, lang i18n.Lang) *syllabus.Lesson {
 	t.Helper()
-	l, err := lessons.Parse("l.md", []byte(strings.Replace(lessonText, "%", title, 1)))
+	l, err := syllabus.Parse("l.md", []byte(strings.Replace(lessonText, "%", title, 1)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -260,7 +260,7 @@ func TestScenariosAreToldInFull(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, r := range results {
-			for _, lang := range lessons.Langs {
+			for _, lang := range syllabus.Langs {
 				checkComplete(t, r, text(t, r, transcript.Options{Lang: lang}))
 			}
 		}

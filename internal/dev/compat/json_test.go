@@ -15,10 +15,10 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/attacks"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/tasks"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/drill"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/layout"
@@ -183,7 +183,7 @@ func TestProgress_releasedNames(t *testing.T) {
 				t.Errorf("there is no sign %q", sign)
 			}
 		}
-		cards, err := lessons.Cards(i18n.English)
+		cards, err := syllabus.Cards(i18n.English)
 		must(t, err)
 		for _, id := range slices.Concat(progress.Cards, progress.Again) {
 			hasID := func(c catalog.Card) bool { return c.ID == id || slices.Contains(c.Aliases, id) }

@@ -11,9 +11,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/duel"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -29,7 +29,7 @@ type checker struct {
 // check returns the lesson's mistakes, and what only a draft may lack. Each is a line "file:line: message".
 func (c checker) check(ctx context.Context) (wrong, draft []string) {
 	sc, results, scenarioErr := c.replay(ctx)
-	textErr, textDraft := lessons.Check(c.id, sc, results)
+	textErr, textDraft := syllabus.Check(c.id, sc, results)
 	order, orderErr := manifest.LoadOrder()
 	errs, drafts := []error{scenarioErr, textErr, orderErr}, []error{textDraft}
 	m, err := manifest.Load(c.id)
@@ -48,9 +48,9 @@ func (c checker) check(ctx context.Context) (wrong, draft []string) {
 	if orderErr == nil && slices.Contains(order.Drafts, c.id) {
 		drafts = append(drafts, fmt.Errorf("lessons/order.yaml:1: list the lesson; see docs/extending.md#finish-a-lesson"))
 	}
-	isChapter := func(chapter lessons.Chapter) bool { return strings.HasPrefix(c.id, chapter.ID+"/") }
-	if !slices.ContainsFunc(lessons.Chapters(), isChapter) {
-		errs = append(errs, fmt.Errorf("scenarios/%s.scn:1: its folder is no chapter of lessons/catalogue.go", c.id))
+	isChapter := func(chapter syllabus.Chapter) bool { return strings.HasPrefix(c.id, chapter.ID+"/") }
+	if !slices.ContainsFunc(syllabus.Chapters(), isChapter) {
+		errs = append(errs, fmt.Errorf("scenarios/%s.scn:1: its folder is no chapter of lessons/engine/syllabus/catalogue.go", c.id))
 	}
 	return lines(errs), lines(drafts)
 }
@@ -93,7 +93,7 @@ func (c checker) replay(ctx context.Context) (*script.Scenario, []*runner.Result
 }
 
 func errorAt(sc *script.Scenario, line int, format string, args ...any) error {
-	return lessons.Error{File: sc.File, Line: line, Msg: fmt.Sprintf(format, args...)}
+	return syllabus.Error{File: sc.File, Line: line, Msg: fmt.Sprintf(format, args...)}
 }
 
 // generated implements [duel.Generated].

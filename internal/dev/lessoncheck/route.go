@@ -6,8 +6,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
@@ -21,9 +21,9 @@ const mostBetween = 3
 
 // checkRoute requires a step for each mark, a narration wherever the reader rests, and an answer soon after each question.
 func checkRoute(sc *script.Scenario, results []*runner.Result) error {
-	lesson, err := lessons.Load(sc.ID, i18n.English)
+	lesson, err := syllabus.Load(sc.ID, i18n.English)
 	if err != nil {
-		return nil // lessons.Check reports it
+		return nil // syllabus.Check reports it
 	}
 	var errs []error
 	for _, r := range results {
@@ -48,7 +48,7 @@ func checkRoute(sc *script.Scenario, results []*runner.Result) error {
 				fail(line, "the answer must come within %d screens, at a mark that is not skipped", mostBetween)
 			}
 		}
-		isMain := slices.Contains(lessons.RouteOf(sc.ID).Variants, r.Variant)
+		isMain := slices.Contains(syllabus.RouteOf(sc.ID).Variants, r.Variant)
 		for _, m := range r.Trace.Marks() {
 			line := slicex.Find(sc.Marks, func(s script.Mark) bool { return s.Name.Text == m.Name }).Name.Pos.Line
 			if r.Trace.Event(m.Step).At != m.At {

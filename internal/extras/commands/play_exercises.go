@@ -10,7 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/practice"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -25,7 +25,7 @@ type sessionPractice struct {
 func exercisesByLang(lib catalog.Library) map[i18n.Lang][]catalog.Exercise {
 	all, chapters := map[i18n.Lang][]catalog.Exercise{}, catalog.Chapters(lib.Chapters(i18n.English))
 	workDir, _ := os.Getwd() // without one, the folders stay relative
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		for _, e := range practice.Exercises(lang) {
 			dir := filepath.Join(workDir, practice.DefaultDir(e.Number))
 			all[lang] = append(all[lang], catalog.Exercise{

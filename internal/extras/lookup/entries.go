@@ -15,8 +15,8 @@ import (
 	"github.com/lockstep-sim/lockstep/base/lessonid"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -101,15 +101,15 @@ var guideNames = map[string][]string{
 
 // read returns all entries with their texts in one language.
 func read(lang i18n.Lang) ([]Entry, error) {
-	cards, cardsErr := lessons.Cards(lang)
+	cards, cardsErr := syllabus.Cards(lang)
 	out, lessonsErr := readLessons(lang, cards)
-	terms, termsErr := lessons.Glossary(lang)
+	terms, termsErr := syllabus.Glossary(lang)
 	for _, t := range terms {
 		out = append(out, newEntry(catalog.TermText, t.ID, t.Name, seeLesson.ReplaceAllString(t.Text, "")))
 	}
-	guide, guideErr := lessons.Guide(lang)
+	guide, guideErr := syllabus.Guide(lang)
 	for _, q := range guide {
-		if strings.HasPrefix(q.ID, lessons.GuideInterview) || strings.HasPrefix(q.ID, "q-") {
+		if strings.HasPrefix(q.ID, syllabus.GuideInterview) || strings.HasPrefix(q.ID, "q-") {
 			continue // made from the cards
 		}
 		text := q.Text
@@ -149,9 +149,9 @@ func readLessons(lang i18n.Lang, cards []catalog.Card) (out []Entry, err error) 
 			answered[f.Lesson] += f.Answer + "\n"
 		}
 	}
-	for _, chapter := range lessons.Chapters() {
+	for _, chapter := range syllabus.Chapters() {
 		for _, id := range chapter.Lessons() {
-			l, err := lessons.Load(id, lang)
+			l, err := syllabus.Load(id, lang)
 			if err != nil {
 				continue // opening the lesson reports the error
 			}
@@ -164,12 +164,12 @@ func readLessons(lang i18n.Lang, cards []catalog.Card) (out []Entry, err error) 
 			for _, name := range l.Variants() { // those off the route have subjects that the lesson's text leaves out
 				e.related += l.Variant(name) + "\n"
 			}
-			for _, numbered := range [][]string{lessons.Acts()[0].Lessons, manifest.Numbered()} {
+			for _, numbered := range [][]string{syllabus.Acts()[0].Lessons, manifest.Numbered()} {
 				if n := slices.Index(numbered, id) + 1; n > 0 {
 					e.numbers = append(e.numbers, fmt.Sprint(n), fmt.Sprintf("%d/%d", n, len(numbered)))
 				}
 			}
-			if java := lessons.JavaOf(id); java != nil {
+			if java := syllabus.JavaOf(id); java != nil {
 				for _, s := range append([]catalog.Snippet{java.Mistake, java.Cure}, java.Other...) {
 					e.related += s.Code + "\n" + s.Caption[lang] + "\n"
 				}

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -144,7 +144,7 @@ func TestFind_otherWaysToAsk(t *testing.T) {
 				t.Errorf("%q finds %v, want %s", question, got, e.ID)
 			}
 		}
-		required := e.Kind == catalog.CardText || slices.Contains(lessons.Path(), e.ID)
+		required := e.Kind == catalog.CardText || slices.Contains(syllabus.Path(), e.ID)
 		if english := len(e.alsoAsked) - chinese; required && min(english, chinese) < least {
 			t.Errorf("%s has %d English and %d Chinese ways to ask, want %d of each", e.ID, english, chinese, least)
 		}

@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/golden"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/search"
 )
@@ -101,7 +101,7 @@ func TestRuns_replay(t *testing.T) {
 }
 
 func TestPage_leadsToEveryRun(t *testing.T) {
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		page, inGuide := Details(lang, func(r Evidence) string { return r.Name }), map[string]int{}
 		for _, q := range Guide(lang) {
 			for _, a := range q.Answers {

@@ -4,9 +4,9 @@ import (
 	"cmp"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/clientplan"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -52,7 +52,7 @@ func (s *Story) open(variant string) (*catalog.Recording, error) {
 		Focus: catalog.Focus{Headline: s.Headline, Ending: s.Ending, Pair: s.Pair},
 		Plans: clientplan.Lines(sc, r.Variant, sc.ParamsOf(sc.Variant(r.Variant))),
 	}
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		t := library.CommonTexts(lang)
 		t.Summary = s.Summary.In(lang)
 		t.Lesson = s.Origin().In(lang) + "\n\n" + t.Summary

@@ -8,7 +8,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
@@ -49,7 +49,7 @@ func changed(x *Experiment, c catalog.Change) *Experiment {
 // try compares with a recording whose narration repeats the names of its marks.
 func try(t *testing.T, x *Experiment) *catalog.Trial {
 	base := must(changed(x, catalog.Change{}).Run(t.Context())).Trace
-	text := catalog.Explanations{Narration: map[string]catalog.Narration{lessons.Start: {Body: lessons.Start}}}
+	text := catalog.Explanations{Narration: map[string]catalog.Narration{syllabus.Start: {Body: syllabus.Start}}}
 	for _, m := range base.Marks() {
 		text.Narration[m.Name] = catalog.Narration{Body: m.Name}
 	}

@@ -8,9 +8,9 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/clientplan"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/prose"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
@@ -101,7 +101,7 @@ func verdict(r *runner.Result) catalog.Verdict {
 // all of them, because they quote the values.
 func (x *Experiment) narratedMarks(t *trace.Trace, step int) []trace.Mark {
 	return slices.DeleteFunc(slices.Clone(t.Marks()), func(m trace.Mark) bool {
-		return len(x.settings.Params) > 0 || m.Name == lessons.Start || step > 0 && !precedes(t, m, step)
+		return len(x.settings.Params) > 0 || m.Name == syllabus.Start || step > 0 && !precedes(t, m, step)
 	})
 }
 

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -13,7 +13,7 @@ func join(en, zh string, parts ...i18n.Text) i18n.Text { return i18n.Join(i18n.N
 
 // rule quotes what an invariant demands, in the words of the lessons.
 func rule(invariant string) i18n.Text {
-	return i18n.Sprintf(`"%v"`, "“%v”", i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(invariant, lang) }))
+	return i18n.Sprintf(`"%v"`, "“%v”", i18n.Of(func(lang i18n.Lang) string { return syllabus.Rule(invariant, lang) }))
 }
 
 // instant writes a duration for a fault or a parameter.

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras/reallib"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage/browsertest"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 )
 
 // splitsWord is a function that reports whether an element wraps inside a word of Latin letters.
@@ -92,7 +92,7 @@ const readAll = `((stride, ...wrongPatches) => {
 
 // Without sweeps, it reads the lessons of the course.
 func TestPlayer_everyLesson(t *testing.T) {
-	b, ids := browsertest.Start(t), lessons.Path()
+	b, ids := browsertest.Start(t), syllabus.Path()
 	if sweep.Wanted() {
 		ids = lessonIDs()
 		for _, s := range reallib.Stories() {

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/web/runpage/browsertest"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 )
 
 // visitor reads a site from disk.
@@ -117,7 +117,7 @@ func visitReference(v visitor) {
 func visitNarrow(v visitor) {
 	const inWindow = `.every(e => (r => r.width && r.left >= 0 && r.right <= innerWidth)(e.getBoundingClientRect()))`
 	v.Size(360, 700)
-	v.visit(coursePath(lessons.Path()[1]))
+	v.visit(coursePath(syllabus.Path()[1]))
 	v.Click("#more")
 	v.sees("#bar", "2 of 7 Copy link")
 	v.finds(`[...document.querySelectorAll("#copy, #language, #links a:first-child")]` + inWindow)
@@ -159,7 +159,7 @@ func visitAccessible(v visitor) {
 	for _, href := range []string{
 		Index, "index.zh.html#q=redlock", "guide.html#case", "matrix.html", "interview.html#q-mutex", "glossary.zh.html",
 		"score.html", "finale.html", "finale.zh.html", "lock-etcd.html", "exercises.zh.html", "task-token.zh.html",
-		coursePath(lessons.Path()[0]) + "#ending=1",
+		coursePath(syllabus.Path()[0]) + "#ending=1",
 	} {
 		v.visit(href)
 		for width, dark := range map[int]bool{1440: false, 360: true} {

@@ -4,8 +4,8 @@ import (
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/practice"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -34,7 +34,7 @@ type courseLesson struct {
 func (d document) Acts() []act {
 	course := d.site.lib
 	var acts []act
-	for _, a := range lessons.Acts() {
+	for _, a := range syllabus.Acts() {
 		shown := act{Title: a.Title(d.Lang)}
 		for _, id := range a.Lessons {
 			l, _ := d.site.embedded(id).Lesson(d.Lang)

@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage/browsertest"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 )
@@ -106,7 +106,7 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 
 	v.visit(Index)
 	v.follow("#first")
-	for _, id := range lessons.Acts()[0].Lessons {
+	for _, id := range syllabus.Acts()[0].Lessons {
 		v.takesLesson(s, id)
 		v.Leave(kb.Enter)
 	}
@@ -121,7 +121,7 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 	v.finds(`broke.textContent == "" && document.querySelectorAll("#path .done").length == 7`)
 
 	v.Leave(kb.Enter)
-	for _, id := range lessons.Acts()[1].Lessons {
+	for _, id := range syllabus.Acts()[1].Lessons {
 		v.takesLesson(s, id)
 		v.Leave(kb.Enter)
 	}

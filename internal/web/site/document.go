@@ -14,8 +14,8 @@ import (
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/drill"
 )
@@ -47,7 +47,7 @@ type document struct {
 
 // addDocument adds a document in each language.
 func (s *Site) addDocument(name string) {
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		s.add(documentPath(name, lang), document{s, name, lang}.render)
 	}
 }

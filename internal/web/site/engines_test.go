@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/web/runpage/browsertest/webdriver"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -74,7 +74,7 @@ func pressUntil(t *testing.T, b *webdriver.Browser, key, condition, flaws string
 func engineTakesCourse(t *testing.T, b *webdriver.Browser, root string) {
 	b.Open(root + Index)
 	b.Click("#first")
-	for _, act := range lessons.Acts() {
+	for _, act := range syllabus.Acts() {
 		for _, id := range act.Lessons {
 			b.Wait(fmt.Sprintf("location.pathname.endsWith(%q) && window.lockstep", coursePath(id)))
 			b.Eval(watchErrors, nil)

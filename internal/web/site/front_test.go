@@ -16,7 +16,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage/browsertest"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -29,7 +29,7 @@ func rendered(t *testing.T, s *Site, path string) string {
 
 // The browser test checks that the front page loads no other file.
 func TestFront_size(t *testing.T) {
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		if size := len(rendered(t, newSite(t), documentPath("index", lang))); size >= 500_000 {
 			t.Errorf("the front page in %s has %d bytes", lang, size)
 		}
@@ -65,7 +65,7 @@ func TestRender_previewsAndLinks(t *testing.T) {
 
 func TestPreviewPicture(t *testing.T) {
 	const width, height = 1200, 630
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		path := filepath.Join("../../..", runpage.PreviewPicture.In(lang))
 		if golden.Updating() {
 			b := browsertest.Start(t)
@@ -124,7 +124,7 @@ func visitFold(v visitor) {
 	const fits = `(link => link.bottom <= innerHeight && link.top >= remark.getBoundingClientRect().bottom)(%s.getBoundingClientRect())
 		&& [...document.querySelectorAll(".clients section")].every(e => e.scrollHeight <= e.clientHeight)`
 	for _, size := range [][2]int{{360, 640}, {390, 664}, {390, 844}, {1366, 650}} {
-		for _, lang := range lessons.Langs {
+		for _, lang := range syllabus.Langs {
 			v.Size(size[0], size[1])
 			v.visit(documentPath("index", lang))
 			v.finds(fmt.Sprintf(fits, "onward"))
@@ -161,7 +161,7 @@ func answersOf(t *testing.T, id string) string {
 }
 
 func visitProgress(v visitor) {
-	course := lessons.Path()
+	course := syllabus.Path()
 	v.visit(Index)
 	v.Eval(`localStorage.clear(); localStorage.setItem("lockstep-progress", '{"`+course[0]+`": {"answers": 7}, "`+course[1]+`": null}')`, nil)
 	v.Reload()

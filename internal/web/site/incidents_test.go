@@ -5,13 +5,13 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 )
 
 func TestIncidents_searchLeadsToEach(t *testing.T) {
 	s := newSite(t)
 	script := string(rendered(t, s, searchPath))
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		path := documentPath(incidentList, lang)
 		list := string(rendered(t, s, path))
 		for _, in := range incidents.All() {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage/browsertest"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -173,7 +173,7 @@ func visitFinaleNarrow(v visitor, _ *Site) {
 	v.visit("finale.html#lang=en")
 	v.pressOn(boxAt(0), " ", strings.Repeat(kb.Enter, 17))
 	v.finds(`closing.checkVisibility() && !choice.checkVisibility()`)
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		v.visit(documentPath(finale, lang) + "#lang=" + string(lang))
 		for _, width := range []int{320, 440, 640} {
 			v.Size(width, 640)
@@ -284,7 +284,7 @@ func (v visitor) finishes(id string) {
 }
 
 func visitWayOn(v visitor, _ *Site) {
-	course := lessons.Path()
+	course := syllabus.Path()
 	leadsTo := func(href string) {
 		v.t.Helper()
 		v.visit(Index)
@@ -301,7 +301,7 @@ func visitWayOn(v visitor, _ *Site) {
 }
 
 func visitSeeAgain(v visitor, s *Site) {
-	id := lessons.Path()[0]
+	id := syllabus.Path()[0]
 	rec, err := s.lib.Open(v.t.Context(), id, "local-mutex")
 	must(v.t, err)
 	questions := catalog.TextIn(rec, i18n.English).Predictions
@@ -327,7 +327,7 @@ func visitSeeAgain(v visitor, s *Site) {
 }
 
 func visitCourseResult(v visitor, _ *Site) {
-	broken, missed := lessons.Path()[0], lessons.Path()[8]
+	broken, missed := syllabus.Path()[0], syllabus.Path()[8]
 	v.Size(360, 640)
 	v.visit("finale.html#lang=en")
 	v.Eval(fmt.Sprintf(`localStorage["lockstep-progress"] = '{%q: {"broke": true}, %q: {"answers": {"any/1": false}}}'`, broken, missed), nil)
@@ -344,7 +344,7 @@ func visitCourseResult(v visitor, _ *Site) {
 }
 
 func visitBareAddress(v visitor, _ *Site) {
-	lesson := coursePath(lessons.Path()[0])
+	lesson := coursePath(syllabus.Path()[0])
 	opensIn := func(href, lang string) {
 		v.t.Helper()
 		v.visit(href)
@@ -366,7 +366,7 @@ func visitBackInChinese(v visitor, _ *Site) {
 	v.Back()
 	v.Reaches("index.zh.html")
 
-	v.visit(coursePath(lessons.Path()[0]) + "#lang=en")
+	v.visit(coursePath(syllabus.Path()[0]) + "#lang=en")
 	v.enter(".brand")
 	v.enter(".translation")
 	v.Back()

@@ -6,7 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/extras/incidents"
 	"github.com/lockstep-sim/lockstep/internal/extras/matrix"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -17,17 +17,17 @@ const incidentList = "incidents"
 func (document) Incidents() []incidents.Incident { return incidents.All() }
 
 // Terms returns the glossary.
-func (d document) Terms() ([]catalog.Term, error) { return lessons.Glossary(d.Lang) }
+func (d document) Terms() ([]catalog.Term, error) { return syllabus.Glossary(d.Lang) }
 
 // fromCards reports whether a page of the guide repeats the interview questions. Its ID is
 // then an anchor in their document.
 func fromCards(id string) bool {
-	return strings.HasPrefix(id, lessons.GuideInterview+"-") || strings.HasPrefix(id, "q-")
+	return strings.HasPrefix(id, syllabus.GuideInterview+"-") || strings.HasPrefix(id, "q-")
 }
 
 // Questions returns the pages of the guide.
 func (d document) Questions() ([]catalog.Question, error) {
-	guide, err := lessons.Guide(d.Lang)
+	guide, err := syllabus.Guide(d.Lang)
 	return slices.DeleteFunc(guide, func(q catalog.Question) bool { return fromCards(q.ID) }), err
 }
 

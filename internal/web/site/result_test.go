@@ -7,7 +7,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 )
@@ -101,18 +101,18 @@ func visitFrontHints(v visitor, _ *Site) {
 }
 
 func visitWayToBoard(v visitor, _ *Site) {
-	v.finishes(lessons.Path()[6])
+	v.finishes(syllabus.Path()[6])
 	v.visit(Index + "#lang=en")
 	v.enter("#onward")
 	v.sees("h1", catalog.BoardTitle.En)
 	v.visit(Index + "#lang=en")
-	v.finds(fmt.Sprintf("onward.href.includes(%q)", coursePath(lessons.Path()[7])))
+	v.finds(fmt.Sprintf("onward.href.includes(%q)", coursePath(syllabus.Path()[7])))
 }
 
 func visitReplay(v visitor, _ *Site) {
 	const screen = "lockstep.now().screen"
 	var first, left string
-	id := lessons.Path()[0]
+	id := syllabus.Path()[0]
 	v.visit(coursePath(id) + "#lang=en")
 	v.Eval(screen, &first)
 	v.finishes(id)

@@ -16,8 +16,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/extras/matrix"
 	"github.com/lockstep-sim/lockstep/internal/extras/reallib"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
@@ -124,7 +124,7 @@ var endings = map[string]runpage.Link{
 
 func (s *Site) addLessons() {
 	var all []*run
-	for _, chapter := range lessons.Chapters() {
+	for _, chapter := range syllabus.Chapters() {
 		for _, id := range chapter.Lessons() {
 			all = append(all, &run{path: embeddedPath(id), source: s.embedded(id), back: toIndex, standalone: true})
 		}

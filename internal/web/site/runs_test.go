@@ -3,12 +3,12 @@ package site
 import (
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 )
 
 func TestPlayer_next(t *testing.T) {
 	s := newSite(t, ownFile(t, "a.scn", shortRun), ownFile(t, "b.scn", shortRun))
-	course := lessons.Path()
+	course := syllabus.Path()
 	for path, want := range map[string]string{
 		"own/a.html":                      "",
 		coursePath(course[0]):             "../../" + coursePath(course[1]),

@@ -17,8 +17,8 @@ import (
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/drill"
 )
@@ -62,12 +62,12 @@ func New(c Config) (*Site, error) {
 	for _, id := range s.lib.Tasks() {
 		s.addDocument(drill.TaskID(id)) // also the ID of the task's stored result
 	}
-	guide, err := lessons.Guide(i18n.English) // the targets are the same in every language
+	guide, err := syllabus.Guide(i18n.English) // the targets are the same in every language
 	if err != nil {
 		return nil, err
 	}
 	s.addChanged(guide)
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		s.add(deckPath(lang), func(ctx context.Context) ([]byte, error) { return renderDeck(ctx, lang) })
 	}
 	s.add(searchPath, s.searchScript)

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/home"
@@ -72,7 +72,7 @@ func TestStart_opensEachLocksFileAndLessons(t *testing.T) {
 func TestStart_cutsNoTitle(t *testing.T) {
 	a := newcomer(t)
 	for range 2 {
-		for _, id := range lessons.Path() {
+		for _, id := range syllabus.Path() {
 			screentest.WantSeen(t, a, a.Chapters.Find(id).Title)
 		}
 		a.SwitchLang()

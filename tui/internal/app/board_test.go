@@ -11,8 +11,8 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/board"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
@@ -36,7 +36,7 @@ func answer(t *testing.T, a *screen.App, keys ...string) {
 
 func TestBoard_firstAnswersAndWhatToSeeAgain(t *testing.T) {
 	a := newcomer(t)
-	for _, id := range lessons.Path() {
+	for _, id := range syllabus.Path() {
 		a.Progress.SetDone(id)
 	}
 	screentest.Press(atPhase(a, mutexLesson, ""), "v") // only the narrated variants have questions
@@ -137,7 +137,7 @@ func TestInvitation_saysWhatIsNeeded(t *testing.T) {
 		"start": func(_ *testing.T, a *screen.App) { screentest.Press(a, "w") },
 		"board": func(_ *testing.T, a *screen.App) { board.Open(a, catalog.BoardID) },
 		"lesson": func(t *testing.T, a *screen.App) {
-			enterUntil(t, atPhase(a, lessons.Path()[5], catalog.FixPhase), "Lesson 6 done")
+			enterUntil(t, atPhase(a, syllabus.Path()[5], catalog.FixPhase), "Lesson 6 done")
 		},
 		"card": func(_ *testing.T, a *screen.App) {
 			screentest.Press(a, "i")
@@ -282,7 +282,7 @@ func TestAfter_showsTheResult(t *testing.T) {
 	wantUnseen(t, a, "another look")
 
 	a.PopAll()
-	broken, missed := lessons.Path()[2], lessons.Path()[8]
+	broken, missed := syllabus.Path()[2], syllabus.Path()[8]
 	a.Progress.SetBroke(broken)
 	a.Progress.Answer(missed, "any/1", false)
 	board.Open(a, catalog.AfterID)

@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -67,8 +67,8 @@ func TestCourse_lessonsOpenWithTheirQuestions(t *testing.T) {
 	narrated := map[string]i18n.Text{ // it first introduces ZooKeeper
 		"zookeeper/02-herd": i18n.New("What happens if A crashes?", "A 崩溃了怎么办？"),
 	}
-	for _, lang := range lessons.Langs {
-		for _, id := range sweep.First(lessons.Path()) {
+	for _, lang := range syllabus.Langs {
+		for _, id := range sweep.First(syllabus.Path()) {
 			a := app.NewApp(t.Context(), extras.Content(nil), tui.Options{Lang: lang})
 			screentest.Resize(a, 80, 24)
 			atPhase(a, id, "")

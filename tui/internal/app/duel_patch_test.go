@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -22,7 +22,7 @@ func wantUnseen(t *testing.T, a *screen.App, text string) {
 func TestPatches_standBelowTheBrokenRun(t *testing.T) {
 	sweep.Wide(t)
 	a := newcomer(t)
-	for _, id := range lessons.Path() {
+	for _, id := range syllabus.Path() {
 		if !slices.Contains(phaseNames(a, id), catalog.PatchPhase) {
 			continue
 		}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -235,7 +235,7 @@ func TestDuel_anyKeys(t *testing.T) {
 		"q q backspace + f J t K ? A V M P")
 	sizes := [][2]int{{40, 12}, {60, 18}, {80, 24}, {120, 40}, {200, 50}}
 	a, rng := newcomer(t), rand.New(rand.NewPCG(1, 2))
-	for _, id := range sweep.Sample(lessons.Path()) {
+	for _, id := range sweep.Sample(syllabus.Path()) {
 		for _, phase := range a.Library.Phases(id) {
 			a.PopAll()
 			size := sizes[rng.IntN(len(sizes))]
@@ -253,7 +253,7 @@ func TestEnding_searchesTheFixThatItShows(t *testing.T) {
 	const id = "redis/04-ttl-dilemma"
 	a := inLesson(t, id)
 	walkToEnd(t, a)
-	fix := lessons.RouteOf(id).Pair[1]
+	fix := syllabus.RouteOf(id).Pair[1]
 	if viewOf(a).Shown.Name == fix {
 		t.Fatal("this test needs a route that goes on after its fix")
 	}

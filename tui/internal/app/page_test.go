@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
 	"github.com/lockstep-sim/lockstep/internal/web/runpage/browsertest"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/app"
@@ -78,7 +78,7 @@ func screensOfTerminal(a *screen.App) []string {
 
 // Without sweeps, it walks the course. A link to the last variant enters late, or off the route.
 func TestRoute_sameScreensAsThePage(t *testing.T) {
-	browser, lib, ids := browsertest.Start(t), extras.Content(nil), lessons.Path()
+	browser, lib, ids := browsertest.Start(t), extras.Content(nil), syllabus.Path()
 	if sweep.Wanted() {
 		ids = lessonIDs(lib)
 	}

@@ -9,7 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/internal/extras"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -64,11 +64,11 @@ func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 		}
 	}
 	t.Logf("the course has %d screens", screens)
-	if attacks != len(lessons.Path()) || screens > 155 {
+	if attacks != len(syllabus.Path()) || screens > 155 {
 		t.Errorf("%d lessons have an attack, and the course has %d screens", attacks, screens)
 	}
 	screentest.WantSeen(t, a, "finished the course", "▸ Practise for an interview", "More comparisons")
-	if got := scoreOf(a, lessons.Path()...); got != (score{}) {
+	if got := scoreOf(a, syllabus.Path()...); got != (score{}) {
 		t.Errorf("enter alone earns %+v", got)
 	}
 	screentest.Press(a, "G", "enter")
@@ -162,7 +162,7 @@ func TestCompare_followsTheRoute(t *testing.T) {
 		"redis/09-failover":       "lagging replicas ─.* each token once ─",
 	} {
 		a := newcomer(t)
-		screentest.Press(atPhase(a, id, lessons.RouteOf(id).Variants[0]), "c", "enter")
+		screentest.Press(atPhase(a, id, syllabus.RouteOf(id).Variants[0]), "c", "enter")
 		v := a.Top().(*player.Player).View()
 		if seen := screentest.Seen(a); v.Beside.Verdict == v.Shown.Verdict || !regexp.MustCompile(headings).MatchString(seen) {
 			t.Errorf("want %q, with different verdicts:\n%s", headings, seen)

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/layout"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/app"
@@ -40,7 +40,7 @@ func TestSigns_taughtOnceInTheCourse(t *testing.T) {
 	if want := []layout.Kind{layout.KindBelief, layout.KindLock, layout.KindWait}; !slices.Equal(all, want) {
 		t.Errorf("the first lesson teaches %v, want %v", all, want)
 	}
-	for _, id := range lessons.Path()[1:] {
+	for _, id := range syllabus.Path()[1:] {
 		a.OpenInstead(id) // past the board
 		screentest.Finish(a, a.Init())
 		all = append(all, taughtIn(t, a)...)
@@ -98,7 +98,7 @@ func TestCard_keepsItsPlaceInTheCourse(t *testing.T) {
 			a.SwitchLang()
 		}
 		screentest.Resize(a, size[0], size[1])
-		for _, id := range lessons.Path() {
+		for _, id := range syllabus.Path() {
 			a.OpenInstead(id)
 			screentest.Finish(a, a.Init())
 			takeLesson(t, a, func(frame string) {
@@ -124,7 +124,7 @@ func TestEnding_drawsWatchesAndHandovers(t *testing.T) {
 		"choose/01-holder-crash": {"How long does B wait?", "2 ms", "13.2 s", "13 s", "15 s", "13.5 s", "43 s"},
 	} {
 		a := newcomer(t)
-		atPhase(a, id, lessons.RouteOf(id).Variants[0])
+		atPhase(a, id, syllabus.RouteOf(id).Variants[0])
 		enterUntil(t, a, "done. Remember")
 		for _, text := range want {
 			if !strings.Contains(screentest.Seen(a), text) {
@@ -138,8 +138,8 @@ func TestEnding_drawsWatchesAndHandovers(t *testing.T) {
 func endingOf(t *testing.T, id string, width, height int) string {
 	t.Helper()
 	a := inLesson(t, id)
-	if slices.Contains(lessons.Path(), id) {
-		atPhase(a, id, lessons.RouteOf(id).Variants[0])
+	if slices.Contains(syllabus.Path(), id) {
+		atPhase(a, id, syllabus.RouteOf(id).Variants[0])
 	}
 	enterUntil(t, a, "Remember ─")
 	screentest.Resize(a, width, height)

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/tui/internal/board"
@@ -88,7 +88,7 @@ func TestResult_finaleCountsFirstAnswers(t *testing.T) {
 }
 
 func TestStartScreen_wayOn(t *testing.T) {
-	a, course := newcomer(t), lessons.Path()
+	a, course := newcomer(t), syllabus.Path()
 	// continues opens the start screen as on another day, and presses enter.
 	continues := func() {
 		a.PopAll()

@@ -12,7 +12,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -78,7 +78,7 @@ func (c *checker) checkPatches(path string, patches []catalog.Patch) {
 	if !c.onRoute(catalog.PhasePatches) {
 		return
 	}
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		widths := slicex.Map(patches, func(p catalog.Patch) int { return uniseg.StringWidth(p.Label.In(lang)) })
 		most, least := slices.Max(widths), slices.Min(widths)
 		c.draft.need(most <= labelColumns && most-least <= labelSpread, path,

@@ -7,7 +7,7 @@ import (
 
 	"github.com/rivo/uniseg"
 
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
@@ -24,8 +24,8 @@ func choices(f *file) (all []board) {
 }
 
 func TestPatches_lengthGivesNothingAway(t *testing.T) {
-	for name, ids := range map[string][]string{"the course": lessons.Path(), "all lessons": scenarios.List()} {
-		for _, lang := range lessons.Langs {
+	for name, ids := range map[string][]string{"the course": syllabus.Path(), "all lessons": scenarios.List()} {
+		for _, lang := range syllabus.Langs {
 			duels, longest, shortest := 0, 0, 0
 			for _, id := range ids {
 				f := fileOf(id)

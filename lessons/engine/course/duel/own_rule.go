@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/clientplan"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/prose"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -31,7 +31,7 @@ func ruleInWords(sc *script.Scenario, name string, params map[string]string) i18
 		return i18n.Sprintf("%s %s %s after every commit", "每次提交之后，%s %s %s",
 			queryInWords(filled(r.Query.Text)), scene.Demand(r.Op), prose.Escape(filled(r.Limit.Text)))
 	}
-	words := i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(name, lang) })
+	words := i18n.Of(func(lang i18n.Lang) string { return syllabus.Rule(name, lang) })
 	for _, r := range sc.Resources {
 		if name == "no-oversell" && r.Min != nil {
 			words = i18n.Sprintf("%s; for %s, that is %s", "%s；%s 的下限是 %s",

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/clientplan"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -38,8 +38,8 @@ func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (
 	}
 	marks, step := slices.Clone(r.Trace.Marks()), 0
 	for i, s := range stops {
-		name := lessons.Start
-		if s.At != lessons.Start {
+		name := syllabus.Start
+		if s.At != syllabus.Start {
 			found := r.findStep(s.At, step)
 			if found == 0 {
 				err = errors.Join(err, r.errorf(s.path, "the stop %q does not occur after the one before it", s.At))
@@ -70,7 +70,7 @@ func (r *run) position(stops []stop, texts map[i18n.Lang]catalog.Explanations) (
 // recording returns the run's recording. The caller adds the trace and the narration.
 func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) *catalog.Recording {
 	params := r.params()
-	headline := cmp.Or(r.file.Rounds[r.round].Headline, r.file.Headline, lessons.RouteOf(r.id).Headline)
+	headline := cmp.Or(r.file.Rounds[r.round].Headline, r.file.Headline, syllabus.RouteOf(r.id).Headline)
 	rec := &catalog.Recording{
 		Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: plain.Mistake(params["kind"]),
 		Plans: clientplan.Lines(r.Scenario, r.round, params), Params: params,
@@ -82,7 +82,7 @@ func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) *catalog.Recor
 	if rec.Focus.Rows == nil {
 		rec.Focus.Rows = slices.Clone(manifest.Of(r.id).Rows)
 	}
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		explanations := texts[lang]
 		explanations.Narration = map[string]catalog.Narration{}
 		rec.Texts[lang] = explanations

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -108,7 +108,7 @@ func (c *checker) checkNoMindlessWin(p *puzzle.Puzzle, board int) {
 	for _, m := range p.Moves {
 		patterns = append(patterns, m.Key)
 	}
-	if place := slices.Index(lessons.Path(), c.id); place < 0 || place >= easyLessons {
+	if place := slices.Index(syllabus.Path(), c.id); place < 0 || place >= easyLessons {
 		patterns = append(patterns, strings.Join(patterns, ""))
 	}
 	for _, pattern := range patterns {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -52,7 +52,7 @@ func (b *builder) sheet(ctx context.Context, name string) (catalog.Sheet, error)
 func (c *checker) checkSheets(m *catalog.Activities) {
 	c.draft.need(len(m.Sheets) > 0, "route", `the route shows no code: add a sheet`)
 	// The sheets of other lessons may quote a production lock, whose lines are longer.
-	mustFit := slices.Contains(lessons.Path(), c.id) || c.hasOwnRuns()
+	mustFit := slices.Contains(syllabus.Path(), c.id) || c.hasOwnRuns()
 	for _, s := range c.Sheets {
 		mustFit = mustFit || len(s.Blocks) > 0 && s.Blocks[0].Whole != nil
 	}

@@ -2,8 +2,8 @@ package library
 
 import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
@@ -12,7 +12,7 @@ func (*Library) Approaches() []catalog.Approach {
 	return []catalog.Approach{{
 		ID: "redis", Name: i18n.Same("Redis"), File: plain.File("redis/plain"),
 		Idea:    i18n.New("a key that expires unless it is renewed", "用 key 占位，不续期就过期"),
-		Lessons: lessons.Acts()[0].Lessons,
+		Lessons: syllabus.Acts()[0].Lessons,
 	}, {
 		ID: "zookeeper", Name: i18n.Same("ZooKeeper"), File: plain.File("zookeeper/plain"),
 		Idea:    i18n.New("a queue of nodes that end with their sessions", "用临时顺序节点排队"),

@@ -8,9 +8,9 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/duel"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -87,8 +87,8 @@ func (l *Library) sharedTexts(ctx context.Context, id string) (map[i18n.Lang]cat
 		return nil, err
 	}
 	texts := map[i18n.Lang]catalog.Explanations{}
-	for _, lang := range lessons.Langs {
-		lesson, err := lessons.Load(id, lang)
+	for _, lang := range syllabus.Langs {
+		lesson, err := syllabus.Load(id, lang)
 		if err != nil {
 			return nil, err
 		}
@@ -121,8 +121,8 @@ func (l *Library) validate(id string) error {
 		if err != nil {
 			return none, err
 		}
-		_, en := lessons.Load(id, lessons.English)
-		_, zh := lessons.Load(id, lessons.Chinese)
+		_, en := syllabus.Load(id, syllabus.English)
+		_, zh := syllabus.Load(id, syllabus.Chinese)
 		return none, errors.Join(cmp.Or(en, zh), duel.Validate(sc))
 	})
 	if err != nil {

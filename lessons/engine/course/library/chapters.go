@@ -7,8 +7,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -23,7 +23,7 @@ func (l *Library) Chapters(lang i18n.Lang) []catalog.Chapter {
 	if l.recorded != nil {
 		out = append(out, catalog.Chapter{Title: ownTitle.In(lang), Lessons: []catalog.Lesson{l.recorded.entry(lang)}})
 	}
-	for _, c := range lessons.Chapters() {
+	for _, c := range syllabus.Chapters() {
 		entries := slicex.Map(c.Lessons(), func(id string) catalog.Lesson { return cachedLesson(id, lang) })
 		out = append(out, catalog.Chapter{Title: c.Title(lang), Lessons: entries})
 	}
@@ -42,22 +42,22 @@ func cachedLesson(id string, lang i18n.Lang) catalog.Lesson {
 	}
 	entry := cached.(catalog.Lesson)
 	entry.Variants, entry.Tour = slices.Clone(entry.Variants), slices.Clone(entry.Tour)
-	entry.Java = lessons.JavaOf(id)
+	entry.Java = syllabus.JavaOf(id)
 	return entry
 }
 
 // lesson returns the entry of an embedded lesson. Unreadable parts are left out;
 // opening the lesson reports the error.
 func lesson(id string, lang i18n.Lang) catalog.Lesson {
-	route := lessons.RouteOf(id)
+	route := syllabus.RouteOf(id)
 	out := catalog.Lesson{
-		ID: id, Title: id, Tour: route.Variants, Messages: route.Messages, Level: lessons.LevelOf(id),
+		ID: id, Title: id, Tour: route.Variants, Messages: route.Messages, Level: syllabus.LevelOf(id),
 	}
-	out.Act = slicex.Find(lessons.Acts(), func(a lessons.Act) bool { return a.Lessons[0] == id }).Title(lang)
+	out.Act = slicex.Find(syllabus.Acts(), func(a syllabus.Act) bool { return a.Lessons[0] == id }).Title(lang)
 	if outline := outlines()[id]; outline != nil {
 		out.Title, out.Variants = outline.Title, slices.Clone(outline.Variants)
 	}
-	if text, err := lessons.Load(id, lang); err == nil {
+	if text, err := syllabus.Load(id, lang); err == nil {
 		out.Title, out.Question, out.Summary = text.Title, text.Question, text.Intro()
 		for i := range out.Variants {
 			out.Variants[i].Text = text.Variant(out.Variants[i].Name)

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/duel"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
@@ -19,7 +19,7 @@ var lessonID = regexp.MustCompile(`\b[a-z]+/\d\d[a-z0-9-]*`)
 // onRoute returns the texts that a reader meets on a lesson's route.
 func onRoute(t *testing.T, id string, lang i18n.Lang) string {
 	t.Helper()
-	l, err := lessons.Load(id, lang)
+	l, err := syllabus.Load(id, lang)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +38,7 @@ func onRoute(t *testing.T, id string, lang i18n.Lang) string {
 		return strings.Join(all, "\n")
 	}
 	all = append(all, l.Intro())
-	for _, variant := range lessons.RouteOf(id).Variants {
+	for _, variant := range syllabus.RouteOf(id).Variants {
 		all = append(all, l.Variant(variant))
 		for _, mark := range l.Marks() {
 			if hasMark(sc, variant, mark) {
@@ -59,7 +59,7 @@ func onRoute(t *testing.T, id string, lang i18n.Lang) string {
 
 func TestOrder_noIdeaBeforeItIsTaught(t *testing.T) {
 	order := manifest.Order()
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		var routes []string
 		for _, id := range order {
 			routes = append(routes, lessonID.ReplaceAllString(onRoute(t, id, lang), ""))
@@ -87,8 +87,8 @@ func TestOrder_noIdeaBeforeItIsTaught(t *testing.T) {
 
 // The course shows its lessons by number, so an ID tells its reader nothing.
 func TestPath_citesNoIDOnItsRoutes(t *testing.T) {
-	for _, lang := range lessons.Langs {
-		for _, id := range lessons.Path() {
+	for _, lang := range syllabus.Langs {
+		for _, id := range syllabus.Path() {
 			if cited := lessonID.FindString(onRoute(t, id, lang)); cited != "" {
 				t.Errorf("%s: the route of %s cites %s; name the subject instead", lang, id, cited)
 			}

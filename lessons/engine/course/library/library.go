@@ -11,10 +11,10 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/impl"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/clientplan"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/duel"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -107,7 +107,7 @@ func (l *Library) run(ctx context.Context, sc *script.Scenario, variant string, 
 	if rec.Focus, err = l.focus(ctx, sc, params); err != nil {
 		return nil, err
 	}
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		text := texts(ctx, r, lang)
 		if text.Lesson, err = l.withMeasures(ctx, sc, text.Lesson); err != nil {
 			return nil, err
@@ -120,14 +120,14 @@ func (l *Library) run(ctx context.Context, sc *script.Scenario, variant string, 
 // withMeasures puts the table that compares all variants into a text that asks
 // for it.
 func (l *Library) withMeasures(ctx context.Context, sc *script.Scenario, text string) (string, error) {
-	if len(sc.Measures) == 0 || !lessons.HasMeasures(text) {
+	if len(sc.Measures) == 0 || !syllabus.HasMeasures(text) {
 		return text, nil
 	}
 	results, err := l.measures(ctx, sc)
 	if err != nil {
 		return "", err
 	}
-	return lessons.WithMeasures(text, results)
+	return syllabus.WithMeasures(text, results)
 }
 
 // measures returns the measures of all variants. The runs are made once.
@@ -203,7 +203,7 @@ func (l *Library) openDuelRun(ctx context.Context, id, round string, position in
 func CommonTexts(lang i18n.Lang) catalog.Explanations {
 	t := catalog.Explanations{Narration: map[string]catalog.Narration{}, Invariants: map[string]string{}}
 	for _, i := range check.All() {
-		t.Invariants[i.Name] = lessons.Rule(i.Name, lang)
+		t.Invariants[i.Name] = syllabus.Rule(i.Name, lang)
 	}
 	return t
 }

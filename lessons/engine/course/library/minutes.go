@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/duel"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -51,7 +51,7 @@ func (l *Library) Minutes(id string) int {
 // estimateMinutes reads a built-in lesson's English text and runs nothing. A narration that
 // several variants share counts once, since a later one opens where it begins to differ.
 func estimateMinutes(id string) int {
-	text, err := lessons.Load(id, i18n.English)
+	text, err := syllabus.Load(id, i18n.English)
 	if err != nil {
 		return 0
 	}
@@ -102,7 +102,7 @@ func activitiesTime(id string, phase catalog.Phase) (total time.Duration) {
 }
 
 func hasMark(sc *script.Scenario, variant, name string) bool {
-	return name == lessons.Start || slices.ContainsFunc(sc.Marks, func(m script.Mark) bool {
+	return name == syllabus.Start || slices.ContainsFunc(sc.Marks, func(m script.Mark) bool {
 		isVariant := func(w script.Word) bool { return w.Text == variant }
 		return m.Name.Text == name && (len(m.When) == 0 || slices.ContainsFunc(m.When, isVariant))
 	})

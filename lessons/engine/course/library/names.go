@@ -8,8 +8,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/lessonid"
 	"github.com/lockstep-sim/lockstep/base/textfile"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
@@ -33,7 +33,7 @@ func Resolve(name string) (string, error) {
 		return "", err
 	}
 	number, of, _ := strings.Cut(textfile.Narrow(name), "/")
-	numbered, first := manifest.Numbered(), lessons.Acts()[0].Lessons
+	numbered, first := manifest.Numbered(), syllabus.Acts()[0].Lessons
 	if of == strconv.Itoa(len(first)) {
 		numbered = first
 	}

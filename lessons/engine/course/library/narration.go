@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/attacks"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/prose"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -17,7 +17,7 @@ import (
 // texts returns the texts and questions of an unchanged run. For a user's scenario, the
 // results of its expectations replace the lesson.
 func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) catalog.Explanations {
-	if lesson, err := lessons.Load(r.Scenario.ID, lang); err == nil {
+	if lesson, err := syllabus.Load(r.Scenario.ID, lang); err == nil {
 		return LessonTexts(r, lesson)
 	}
 	t := CommonTexts(lang)
@@ -46,7 +46,7 @@ func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) c
 var shopRule = i18n.New("a stock or balance must not fall below its minimum", "库存或余额不能低于下限")
 
 // LessonTexts returns the texts and questions of a lesson's run.
-func LessonTexts(r *runner.Result, lesson *lessons.Lesson) catalog.Explanations {
+func LessonTexts(r *runner.Result, lesson *syllabus.Lesson) catalog.Explanations {
 	t := CommonTexts(lesson.Lang)
 	t.Invariants["no-oversell"] = shopRule.In(lesson.Lang)
 	t.Lesson, t.Summary, t.Predictions = lesson.Body(), lesson.Section("remember"), lessonQuestions(r, lesson)

@@ -10,8 +10,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/duel"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/prose"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
@@ -195,7 +195,7 @@ func (o *own) solve(ctx context.Context, solver schedule.Solver) (*duel.Own, *ca
 		return nil, nil, err
 	}
 	texts := map[i18n.Lang]catalog.Explanations{}
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		texts[lang] = CommonTexts(lang)
 	}
 	solved := duel.NewOwn(o.sc, solution)

@@ -4,20 +4,20 @@ import (
 	"context"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/tasks"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
 // Glossary implements [catalog.Library]. It returns nil for an unknown language.
 func (*Library) Glossary(lang i18n.Lang) []catalog.Term {
-	terms, _ := lessons.Glossary(lang) // nil after an error
+	terms, _ := syllabus.Glossary(lang) // nil after an error
 	return terms
 }
 
 // Guide implements [catalog.Library]. It returns nil for an unknown language.
 func (l *Library) Guide(lang i18n.Lang) []catalog.Question {
-	guide, err := lessons.Guide(lang)
+	guide, err := syllabus.Guide(lang)
 	if err != nil {
 		return nil
 	}
@@ -28,11 +28,11 @@ func (l *Library) Guide(lang i18n.Lang) []catalog.Question {
 }
 
 // Path implements [catalog.Library].
-func (*Library) Path() []string { return lessons.Path() }
+func (*Library) Path() []string { return syllabus.Path() }
 
 // Cards implements [catalog.Library]. It returns nil for an unknown language.
 func (*Library) Cards(lang i18n.Lang) []catalog.Card {
-	cards, _ := lessons.Cards(lang) // nil after an error
+	cards, _ := syllabus.Cards(lang) // nil after an error
 	return cards
 }
 

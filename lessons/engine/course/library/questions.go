@@ -9,8 +9,8 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/base/verbs"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -19,7 +19,7 @@ import (
 
 // lessonQuestions returns the questions of a lesson's run in step order. The answers of the other
 // variants come from the scenario's expectations, which saves running them.
-func lessonQuestions(r *runner.Result, l *lessons.Lesson) []catalog.Prediction {
+func lessonQuestions(r *runner.Result, l *syllabus.Lesson) []catalog.Prediction {
 	var out []catalog.Prediction
 	for _, a := range r.Scenario.AsksOf(r.Variant) {
 		q := writtenQuestion(r, a)
@@ -55,12 +55,12 @@ func postponedTo(id, question string, t *trace.Trace) int {
 
 // asks reports whether a reader gets a variant's question: it is not skipped, and no earlier variant
 // of the route has asked the same.
-func asks(sc *script.Scenario, l *lessons.Lesson, variant, mark string) bool {
+func asks(sc *script.Scenario, l *syllabus.Lesson, variant, mark string) bool {
 	isSkipped := func(variant, mark string) bool {
 		return slices.Contains(manifest.Of(l.ID).Variants[variant].SkippedQuestions, mark)
 	}
 	words, _ := l.Ask(mark)
-	route := lessons.RouteOf(l.ID).Variants
+	route := syllabus.RouteOf(l.ID).Variants
 	for _, earlier := range route[:max(slices.Index(route, variant), 0)] {
 		for _, a := range sc.AsksOf(earlier) {
 			if other, _ := l.Ask(a.Mark.Text); other.Text == words.Text && !isSkipped(earlier, a.Mark.Text) {
@@ -87,9 +87,9 @@ func ownQuestions(r *runner.Result, all []*runner.Result, lang i18n.Lang) []cata
 	}
 	var out []catalog.Prediction
 	for _, q := range questions {
-		words := lessons.Ask{Text: cmp.Or(q.ask.Text, questionText(q.ask.Subject).In(lang))}
+		words := syllabus.Ask{Text: cmp.Or(q.ask.Text, questionText(q.ask.Subject).In(lang))}
 		for _, v := range q.values(r.Trace) {
-			words.Choices = append(words.Choices, lessons.Choice{Value: v, Text: choiceText(q.ask.Subject, v).In(lang)})
+			words.Choices = append(words.Choices, syllabus.Choice{Value: v, Text: choiceText(q.ask.Subject, v).In(lang)})
 		}
 		out = q.appendTo(out, r, words)
 	}
@@ -113,7 +113,7 @@ func writtenQuestion(r *runner.Result, a script.Ask) question {
 }
 
 // appendTo adds the question in step order, unless it has no answer or its step is taken.
-func (q question) appendTo(list []catalog.Prediction, r *runner.Result, words lessons.Ask) []catalog.Prediction {
+func (q question) appendTo(list []catalog.Prediction, r *runner.Result, words syllabus.Ask) []catalog.Prediction {
 	p := catalog.Prediction{Mark: q.mark, Event: q.step, Text: words.Text, Answer: words.Find(q.answer), Aside: q.skipped}
 	at, taken := slices.BinarySearchFunc(list, q.step, func(p catalog.Prediction, step int) int {
 		return p.Event - step
@@ -139,11 +139,11 @@ func (q question) appendTo(list []catalog.Prediction, r *runner.Result, words le
 func (q question) values(t *trace.Trace) []string {
 	further := slicex.Map(q.ask.Or, func(w script.Word) string { return w.Text })
 	candidates := slices.Concat([]string{q.answer}, slices.Sorted(maps.Values(q.answers)), further)
-	var kept lessons.Ask
+	var kept syllabus.Ask
 	var out []string
 	for _, v := range append(candidates, plausible(q.ask.Subject, t)...) {
-		if v != "" && len(out) < lessons.MaxChoices && kept.Find(v) < 0 {
-			kept.Choices, out = append(kept.Choices, lessons.Choice{Value: v}), append(out, v)
+		if v != "" && len(out) < syllabus.MaxChoices && kept.Find(v) < 0 {
+			kept.Choices, out = append(kept.Choices, syllabus.Choice{Value: v}), append(out, v)
 		}
 	}
 	slices.Sort(out)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -86,7 +86,7 @@ func TestLessonQuestions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l, err := lessons.Load(id, i18n.English)
+	l, err := syllabus.Load(id, i18n.English)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -101,7 +101,7 @@ func TestLessonQuestions_answersBeforeTheNextQuestion(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		l, err := lessons.Load(id, i18n.English)
+		l, err := syllabus.Load(id, i18n.English)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -134,7 +134,7 @@ var relativeToNow = regexp.MustCompile(`\b(s|ms|seconds?|minutes?) ago\b|\bWatch
 // The narration between a question and its answer is shown with the answer, at a later time.
 func TestLessonQuestions_passedNarrationStaysTrue(t *testing.T) {
 	for _, id := range sweep.Sample(scenarios.List()) {
-		for _, variant := range lessons.RouteOf(id).Variants {
+		for _, variant := range syllabus.RouteOf(id).Variants {
 			rec, err := New(nil).Open(t.Context(), id, variant)
 			if err != nil {
 				t.Fatal(err)

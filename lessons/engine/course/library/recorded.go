@@ -6,7 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/recording"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -61,7 +61,7 @@ func (r *recorded) entry(lang i18n.Lang) catalog.Lesson {
 func (r *recorded) open() *catalog.Recording {
 	rec := &catalog.Recording{Trace: r.run.Trace, Texts: map[i18n.Lang]catalog.Explanations{}, Plans: stepsTaken(r.run.Trace)}
 	o := r.outcome()
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		t := CommonTexts(lang)
 		t.Lesson = o.report(lang)
 		if r.run.Summary != "" { // as code, so that it cannot become a link

@@ -8,7 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
@@ -25,7 +25,7 @@ func eachQuestion(t *testing.T, ids []string, check func(r *runner.Result, run r
 		if err != nil {
 			t.Fatal(err)
 		}
-		l, err := lessons.Load(id, i18n.English)
+		l, err := syllabus.Load(id, i18n.English)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -92,7 +92,7 @@ func believersAt(tl *timeline.Timeline, step int) map[string]bool {
 // The screen names the lock's owner. So a question about who gets the lock comes too late once the
 // store has decided, and only the reply is missing. If the answer is another one, it is a fair trap.
 func TestQuestions_answerIsNotOnTheScreen(t *testing.T) {
-	eachQuestion(t, append(lessons.Path(), sweep.Sample(scenarios.List())...), func(r *runner.Result, run route.Recorded, q *catalog.Prediction) {
+	eachQuestion(t, append(syllabus.Path(), sweep.Sample(scenarios.List())...), func(r *runner.Result, run route.Recorded, q *catalog.Prediction) {
 		subject := subjectOf(r, q)
 		owner, since := "", 0
 		for step := 1; step < q.Event; step++ {

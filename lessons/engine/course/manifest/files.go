@@ -16,8 +16,8 @@ var (
 	cache sync.Map // of [Once], by file
 )
 
-// SetFiles supplies the contents of lessons/. Only package lessons can embed that folder, and it calls
-// SetFiles from init. A program that reads manifests must therefore import package lessons.
+// SetFiles supplies the contents of lessons/. Package syllabus calls it from init with the embedded files,
+// so a program that reads manifests must import that package.
 func SetFiles(lessons fs.FS) {
 	files = lessons
 	cache.Clear()

@@ -7,7 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/lessonid"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
@@ -20,7 +20,7 @@ func allNotes(p *agenda.Part) string {
 func TestBuild_lessonsBringTheirNotes(t *testing.T) {
 	for _, id := range scenarios.List() {
 		notes := lessonNotes(id, i18n.English)
-		if len(notes) == 0 && !slices.Contains(lessons.Path(), id) {
+		if len(notes) == 0 && !slices.Contains(syllabus.Path(), id) {
 			continue
 		}
 		narrated := mustBuild(t, "7 "+id).Parts[0]

@@ -10,7 +10,7 @@ import (
 	"github.com/rivo/uniseg"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 )
 
 func wantCodeFits(t *testing.T, code string, maxLines, maxColumns int) {
@@ -32,7 +32,7 @@ func wantCodeFits(t *testing.T, code string, maxLines, maxColumns int) {
 
 func wantTextFits(t *testing.T, text i18n.Text, maxCells int) {
 	t.Helper()
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		shown := strings.ReplaceAll(text.In(lang), "`", "")
 		if cells := uniseg.StringWidth(shown); cells == 0 || cells > maxCells {
 			t.Errorf("%q has %d cells, want 1 to %d", shown, cells, maxCells)
@@ -60,7 +60,7 @@ func TestQuiz_fitsOnSlides(t *testing.T) {
 func TestQuiz_lessons(t *testing.T) {
 	var got []string
 	for _, q := range Quiz() {
-		if _, err := lessons.Load(q.Lesson, i18n.English); err != nil {
+		if _, err := syllabus.Load(q.Lesson, i18n.English); err != nil {
 			t.Error(err)
 		}
 		short, _, _ := strings.Cut(q.Lesson, "-")
@@ -88,7 +88,7 @@ func TestQuiz_spreadOfAnswers(t *testing.T) {
 }
 
 func TestQuiz_lengthGivesNoAnswerAway(t *testing.T) {
-	for _, lang := range lessons.Langs {
+	for _, lang := range syllabus.Langs {
 		longest := 0
 		for _, q := range Quiz() {
 			width := uniseg.StringWidth(q.Choices[q.Answer].In(lang))
