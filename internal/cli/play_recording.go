@@ -8,7 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -17,11 +17,11 @@ import (
 func IsRecording(name string) bool { return strings.EqualFold(filepath.Ext(name), ".json") }
 
 // openRecording reads a recorded run. The variant must be empty or the recorded one.
-func openRecording(path string, m *MomentFlags) (*recording.Stored, error) {
+func openRecording(path string, m *MomentFlags) (*runfile.Stored, error) {
 	if !m.Change().IsZero() {
 		return nil, added.WhatIf.ErrRecorded
 	}
-	r, err := recording.ReadFile(path)
+	r, err := runfile.ReadFile(path)
 	if err != nil {
 		return nil, err
 	}

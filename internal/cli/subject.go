@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/schedule"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -32,7 +32,7 @@ type Subject struct {
 	// At most one of these is set.
 	isPhase  bool                             // the setup names a phase of the route in place of a variant
 	asked    string                           // the phase as --variant has named it, which the route may lack
-	recorded *recording.Stored                // a user's recorded run
+	recorded *runfile.Stored                  // a user's recorded run
 	Write    func(io.Writer, i18n.Lang) error // writes the shipped runs of a real library as text
 }
 

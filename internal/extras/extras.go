@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/extras/whatif"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -18,7 +18,7 @@ import (
 func Content(sc *script.Scenario) *catalog.Content { return Add(library.New(sc)) }
 
 // WithRecording returns the course with all extras, preceded by the run that was read from path.
-func WithRecording(path string, run *recording.Stored) *catalog.Content {
+func WithRecording(path string, run *runfile.Stored) *catalog.Content {
 	return Add(library.WithRecording(path, run))
 }
 

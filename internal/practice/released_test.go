@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/compat"
 	"github.com/lockstep-sim/lockstep/internal/dev/libtest"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 )
 
 // TestCheck_releasedFolder goes on with the folders that releases wrote, after the checkout
@@ -31,7 +31,7 @@ func TestCheck_releasedFolder(t *testing.T) {
 				if err != nil || v.Passed || !strings.Contains(v.Text, "DEL") {
 					t.Fatalf("Check = %q, %v; want the story of the DEL", v.Text, err)
 				}
-				_, err = recording.ReadFile(f.Story())
+				_, err = runfile.ReadFile(f.Story())
 				must(t, err)
 			})
 		})

@@ -17,7 +17,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/dev/homegrown"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -93,7 +93,7 @@ func TestRun_savesAndReplays(t *testing.T) {
 	if !must(saved.Run(t.Context())).OK() {
 		t.Error("the story does not meet its own expectations")
 	}
-	r := must(recording.ReadFile(recordingOf(path)))
+	r := must(runfile.ReadFile(recordingOf(path)))
 	at := r.Trace.Event(r.Trace.Violations()[0].Step).Source
 	if line := strings.Split(must(r.Source(at.File)), "\n")[at.Line-1]; !strings.Contains(line, "rdb.Del(") {
 		t.Errorf("the violation points at %v: %s", at, line)

@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/shell"
 	"github.com/lockstep-sim/lockstep/sim/outfile"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/search"
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -72,7 +72,7 @@ func recordingOf(scenario string) string { return strings.TrimSuffix(scenario, "
 func (s *tester) record(scenario string, run *trace.Trace, summary string, marks ...trace.Mark) error {
 	s.t.Helper()
 	path := outfile.Beside(recordingOf(scenario))
-	data, err := recording.Marshal(run, summary, marks...)
+	data, err := runfile.Marshal(run, summary, marks...)
 	if err == nil {
 		err = outfile.Writer{}.Write(path, data)
 	}

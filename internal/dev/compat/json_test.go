@@ -22,7 +22,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/drill"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/layout"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -59,7 +59,7 @@ func decodeFile(t *testing.T, file string, into any) {
 // none of its values.
 func TestReadFile_releasedRuns(t *testing.T) {
 	each(t, "runs/*.json", func(t *testing.T, file string) {
-		r, err := recording.ReadFile(onDisk(t, file))
+		r, err := runfile.ReadFile(onDisk(t, file))
 		must(t, err)
 		var stored, read map[string]any
 		decodeFile(t, file, &stored)

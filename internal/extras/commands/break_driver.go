@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/extras/swaplock"
 	"github.com/lockstep-sim/lockstep/sim/outfile"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/search"
@@ -70,7 +70,7 @@ func saveWithRecording(story outfile.File, report *search.Report, flags *breakFl
 	hint = i18n.Sprintf("Run it again: lockstep run %s%s\n", "再次运行：lockstep run %s%s\n", shell.Path(story.Path), flags.driver.suffix())
 	if f.Trace != nil {
 		run := outfile.File{Path: recordingOf(story.Path)}
-		if run.Content, err = recording.Marshal(f.Trace, f.Sentence(flags.Lang), f.Cause().Marks()...); err != nil {
+		if run.Content, err = runfile.Marshal(f.Trace, f.Sentence(flags.Lang), f.Cause().Marks()...); err != nil {
 			return hint, errors.Join(err, flags.writer.WriteAll(files))
 		}
 		files = append(files, run)

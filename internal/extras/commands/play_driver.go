@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/tui"
 )
@@ -27,7 +27,7 @@ func (a *app) playOnDriver(ctx context.Context, name string, r driverRequest, op
 	result := results[0]
 	// No such file exists. The player shows the last element, and keeps its position under the whole path.
 	file := path.Join(sc.ID, result.Variant, r.name())
-	run := &recording.Stored{Trace: result.Trace, Summary: sc.ID + ": " + script.Printable(result.Scenario.Title)}
+	run := &runfile.Stored{Trace: result.Trace, Summary: sc.ID + ": " + script.Printable(result.Scenario.Title)}
 	lib := extras.WithRecording(file, run)
 	lib.Lab = onDriver{
 		Lab:    lib.Lab,

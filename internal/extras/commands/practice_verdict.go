@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/cli"
 	"github.com/lockstep-sim/lockstep/internal/practice"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
@@ -62,7 +62,7 @@ func (a *app) verdictPicture(v practice.Verdict, width, rows int) string {
 	if v.Step == 0 {
 		return ""
 	}
-	run, err := recording.Parse(v.Recording)
+	run, err := runfile.Parse(v.Recording)
 	if err != nil {
 		return ""
 	}

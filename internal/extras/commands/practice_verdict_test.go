@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/practice"
 	"github.com/lockstep-sim/lockstep/internal/practice/own"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/attacks"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/search/diagnosis"
 )
 
@@ -27,7 +27,7 @@ func TestVerdictScreen_boardAndPictureFit(t *testing.T) {
 		if cell.Passed {
 			continue
 		}
-		data, err := recording.Marshal(cell.Run.Trace, "")
+		data, err := runfile.Marshal(cell.Run.Trace, "")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/base/textfile"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/lessondata"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -108,7 +108,7 @@ func (s *Story) Run(variant string) (*runner.Result, error) {
 		names := slicex.Map(sc.Variants, func(v script.Variant) string { return v.Name.Text })
 		return nil, fmt.Errorf("%s has no variant %q, it has: %s", s.ID, variant, strings.Join(names, ", "))
 	}
-	r, err := recording.Parse(data)
+	r, err := runfile.Parse(data)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", s.file(variant), err)
 	}

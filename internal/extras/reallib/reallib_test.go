@@ -9,7 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -65,7 +65,7 @@ func TestStories_versionsOfExamples(t *testing.T) {
 		}
 		for _, v := range must(s.Scenario())(t).Variants {
 			file := s.file(v.Name.Text)
-			if made := must(recording.Parse(must(files.ReadFile(file))(t)))(t).Summary; made != s.Library.String() {
+			if made := must(runfile.Parse(must(files.ReadFile(file))(t)))(t).Summary; made != s.Library.String() {
 				t.Errorf("%s was made with %s, not %s: run with -update", file, made, s.Library)
 			}
 		}

@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/libtest"
 	"github.com/lockstep-sim/lockstep/sim/driverhost"
 	"github.com/lockstep-sim/lockstep/sim/driverhost/process"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -65,7 +65,7 @@ func rerun(t *testing.T, s *Story, lock *driverhost.Lock) {
 var clientID = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
 
 func write(t *testing.T, s *Story, r *runner.Result) {
-	data := clientID.ReplaceAll(must(recording.Marshal(r.Trace, s.Library.String()))(t), []byte("…"))
+	data := clientID.ReplaceAll(must(runfile.Marshal(r.Trace, s.Library.String()))(t), []byte("…"))
 	data = bytes.ReplaceAll(data, []byte(`{"step":`), []byte("\n"+`{"step":`)) // a line for each step, for diffs
 	if err := os.WriteFile(s.file(r.Variant), data, 0o644); err != nil {
 		t.Fatal(err)

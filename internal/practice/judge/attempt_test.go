@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 )
 
 // attempt is a solution that a learner might write. A nil function stands for the usual, correct one.
@@ -153,7 +153,7 @@ func (a attempt) test(t *testing.T, exercise int) {
 		if err := os.WriteFile(file, v.Recording, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := recording.ReadFile(file); err != nil {
+		if _, err := runfile.ReadFile(file); err != nil {
 			t.Errorf("the player cannot open the story: %v", err)
 		}
 	})

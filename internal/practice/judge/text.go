@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/practice"
 	"github.com/lockstep-sim/lockstep/sim/inspect"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/search"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -61,7 +61,7 @@ func (j judge) broken(f *search.Finding) practice.Verdict {
 
 // failed describes a run up to the step at which it has gone wrong.
 func (j judge) failed(sentence i18n.Text, scenario string, run *trace.Trace, step int) practice.Verdict {
-	data, err := recording.Marshal(run, sentence.In(j.lang))
+	data, err := runfile.Marshal(run, sentence.In(j.lang))
 	if err != nil {
 		return j.aborted(err)
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/lockrule"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/search/diagnosis"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -45,7 +45,7 @@ func (c *checker) fail(f failure) (err error) {
 	}
 	c.Step = f.harm.Step
 	summary := i18n.Sprintf("%v %v", "%v%v", f.story, f.cause.Fact)
-	c.Recording, err = recording.Marshal(f.shown(Rows[c.Row].Title.In(c.lang), c.lang), summary.In(c.lang), f.cause.Marks()...)
+	c.Recording, err = runfile.Marshal(f.shown(Rows[c.Row].Title.In(c.lang), c.lang), summary.In(c.lang), f.cause.Marks()...)
 	return err
 }
 

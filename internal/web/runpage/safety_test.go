@@ -9,7 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -27,7 +27,7 @@ func savedRun(r reader, text string) []byte {
 			Violations: []trace.Violation{{Invariant: text, Reason: text}},
 		},
 	}, nil)
-	lib := extras.WithRecording(text, &recording.Stored{Trace: tr, Summary: text})
+	lib := extras.WithRecording(text, &runfile.Stored{Trace: tr, Summary: text})
 	return written(r.t, build(r.t, Source{Library: lib, ID: library.RecordedID}), Options{})
 }
 

@@ -19,7 +19,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/web/site"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 )
 
 func TestServe_pagesOfTheSite(t *testing.T) {
@@ -85,7 +85,7 @@ func TestServe_savedFile(t *testing.T) {
 }
 
 func TestServe_recordedRun(t *testing.T) {
-	run := &recording.Stored{Trace: must(extras.Content(nil).Open(t.Context(), misDelete, "del")).Trace}
+	run := &runfile.Stored{Trace: must(extras.Content(nil).Open(t.Context(), misDelete, "del")).Trace}
 	src := runpage.Source{Library: extras.WithRecording("run.json", run), ID: library.RecordedID, File: "run.json"}
 	c := start(t, Config{Own: &src, Reopen: func(context.Context) (runpage.Source, error) { return src, nil }})
 	if bytes.Contains(c.expect(c.get(c.page), 200, "run.json"), []byte("`/api/")) {

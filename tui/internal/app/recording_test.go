@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/app"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -33,13 +33,13 @@ func TestPlayer_damagedRecordings(t *testing.T) {
 			t.Fatal(err)
 		}
 		for range 2 {
-			var last *recording.Stored
+			var last *runfile.Stored
 			for data, tries := whole, 0; tries < 25; tries++ {
 				damaged := damage(rng, data)
 				if err := os.WriteFile(path, damaged, 0o600); err != nil {
 					t.Fatal(err)
 				}
-				if r, err := recording.ReadFile(path); err == nil {
+				if r, err := runfile.ReadFile(path); err == nil {
 					last, data = r, damaged
 				}
 			}
@@ -64,7 +64,7 @@ func TestProgress_recordingsApart(t *testing.T) {
 		path string
 		seen bool
 	}{{"one.json", false}, {"other.json", false}, {"./one.json", true}} {
-		a := app.NewApp(t.Context(), extras.WithRecording(c.path, &recording.Stored{Trace: lesson.Trace}), opts)
+		a := app.NewApp(t.Context(), extras.WithRecording(c.path, &runfile.Stored{Trace: lesson.Trace}), opts)
 		if a.Progress.Seen(library.RecordedID, "del") != c.seen {
 			t.Errorf("want %+v", c)
 		}
@@ -80,7 +80,7 @@ func TestRecording_offersOnlyWhatWorks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a, _ := open(t, extras.WithRecording("run.json", &recording.Stored{Trace: lesson.Trace}), tui.Options{Lesson: library.RecordedID})
+	a, _ := open(t, extras.WithRecording("run.json", &runfile.Stored{Trace: lesson.Trace}), tui.Options{Lesson: library.RecordedID})
 	screentest.Resize(a, 120, 40)
 	first := screentest.Seen(a)
 	walkToEnd(t, a)
@@ -105,7 +105,7 @@ func damage(rng *rand.Rand, data []byte) []byte {
 	return slices.Concat(data[:at[2]], []byte(choices[rng.IntN(len(choices))]), data[at[3]:])
 }
 
-func playRecording(t *testing.T, r *recording.Stored) {
+func playRecording(t *testing.T, r *runfile.Stored) {
 	a := app.NewApp(t.Context(), extras.WithRecording("run.json", r), tui.Options{Lesson: library.RecordedID})
 	screentest.Finish(a, a.Init())
 	screentest.Resize(a, 120, 40)

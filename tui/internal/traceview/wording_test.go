@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -26,7 +26,7 @@ func TestDraw_releasedRuns(t *testing.T) {
 		t.Fatal("no recorded runs")
 	}
 	for _, file := range files {
-		r, err := recording.ReadFile(file)
+		r, err := runfile.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
 		}

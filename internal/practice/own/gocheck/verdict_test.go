@@ -19,7 +19,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
 	"github.com/lockstep-sim/lockstep/sim/driverhost/bubble"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -145,7 +145,7 @@ func TestCheck_namesTheSlip(t *testing.T) {
 			if r.Mistake != c.mistake || !strings.Contains(r.Text, c.fact) {
 				t.Fatalf("got %q, want %q:\n%s", r.Mistake, c.fact, r.Text)
 			}
-			run, err := recording.Parse(r.Recording)
+			run, err := runfile.Parse(r.Recording)
 			if err != nil {
 				t.Fatal(err)
 			}

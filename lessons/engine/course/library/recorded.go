@@ -8,7 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -19,12 +19,12 @@ const RecordedID = "recording"
 // recorded is a run that was read from a file.
 type recorded struct {
 	path string
-	run  *recording.Stored
+	run  *runfile.Stored
 }
 
 // WithRecording returns a library of the embedded lessons, preceded by the run that was
 // read from path.
-func WithRecording(path string, run *recording.Stored) *Library {
+func WithRecording(path string, run *runfile.Stored) *Library {
 	l := New(nil)
 	l.recorded = &recorded{path, run}
 	return l

@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
-	"github.com/lockstep-sim/lockstep/sim/recording"
+	"github.com/lockstep-sim/lockstep/sim/runfile"
 )
 
 // closing checks the headlines of a run without a lesson, and returns its ending in one line.
@@ -46,7 +46,7 @@ func TestEndingOf_releasedRecordings(t *testing.T) {
 		t.Fatalf("found only %v", paths)
 	}
 	for _, path := range paths {
-		run, err := recording.ReadFile(path)
+		run, err := runfile.ReadFile(path)
 		if err != nil {
 			t.Fatal(err)
 		}

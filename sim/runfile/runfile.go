@@ -1,7 +1,7 @@
-// Package recording is simulator machinery: it writes a run as a JSON file that carries its own source lines,
+// Package runfile is simulator machinery: it writes a run as a JSON file that carries its own source lines,
 // and reads such files. A file is untrusted: reading bounds its size, checks its structure, escapes its texts
 // and opens no other file.
-package recording
+package runfile
 
 import (
 	"fmt"
