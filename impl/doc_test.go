@@ -37,7 +37,7 @@ var roles = []struct{ folder, words string }{
 	{`/antipattern$`, "wrong on purpose"},
 	{`^impl/plain/`, "to read and copy"},
 	{`^impl/drivers`, "lock.Open driver"},
-	{`^impl/(cache|caslock|likes|seats)$`, "example code"},
+	{`^impl/(apps/\w+|caslock)$`, "example code"},
 	{`^impl/embedded/\w+$|^impl/locktest$|^sim/breaktest$|/rowserver$`, "for tests"},
 	{`^impl/embedded/|^sim/`, "machinery"},
 	{`^impl/`, "production"},

@@ -296,8 +296,15 @@ import "embed"
 //go:embed zklock/zkconn/stall.go
 //go:embed zklock/zkconn/watch.go
 //go:embed zklock/zkconn/wire.go
-//go:embed cache/antipattern/fetch.go
-//go:embed cache/cache.go
+//go:embed apps/cache/antipattern/fetch.go
+//go:embed apps/cache/cache.go
+//go:embed apps/likes/antipattern/antipattern.go
+//go:embed apps/likes/doc.go
+//go:embed apps/likes/likes.go
+//go:embed apps/likes/locked.go
+//go:embed apps/likes/schema.go
+//go:embed apps/seats/antipattern/book.go
+//go:embed apps/seats/seats.go
 //go:embed fencing/antipattern/checkthenwrite.go
 //go:embed fencing/antipattern/log.go
 //go:embed fencing/antipattern/unfenced.go
@@ -372,11 +379,6 @@ import "embed"
 //go:embed internal/urlopt/urlopt.go
 //go:embed internal/urlopt/warning.go
 //go:embed internal/zkurl/zkurl.go
-//go:embed likes/antipattern/antipattern.go
-//go:embed likes/doc.go
-//go:embed likes/likes.go
-//go:embed likes/locked.go
-//go:embed likes/schema.go
 //go:embed plain/inrow/lock.go
 //go:embed plain/intable/lock.go
 //go:embed plain/internal/files-until-lost/files.go
@@ -388,7 +390,5 @@ import "embed"
 //go:embed plain/onetcd/lock.go
 //go:embed plain/onredis/lock.go
 //go:embed plain/onzookeeper/lock.go
-//go:embed seats/antipattern/book.go
-//go:embed seats/seats.go
 //go:embed plain/internal/*.diff
 var sources embed.FS

@@ -26,6 +26,9 @@ func Source(file string) (string, error) {
 	}
 	name, inImpl := strings.CutPrefix(file, root)
 	text, err := sources.ReadFile(name)
+	if err != nil { // stored plans name the applications without their folder, as in impl/likes/locked.go
+		text, err = sources.ReadFile("apps/" + name)
+	}
 	if !inImpl || err != nil {
 		return "", fmt.Errorf("no source text of %q: %w", file, fs.ErrNotExist)
 	}

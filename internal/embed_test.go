@@ -12,7 +12,7 @@ import (
 )
 
 // shownFolders are the folders of impl with lock code. The servers in embedded are never shown.
-var shownFolders = []string{"*lock", "cache", "fencing", "internal", "likes", "plain", "seats"}
+var shownFolders = []string{"*lock", "apps", "fencing", "internal", "plain"}
 
 // TestImpl_embeddedFiles generates the list of the files that impl embeds, since a pattern cannot leave out tests.
 // It does not import impl, which does not compile while the list names a deleted file.

@@ -6,7 +6,7 @@ import "github.com/lockstep-sim/lockstep/base/i18n"
 var (
 	Like = add(Verb{
 		Name: "like", Traits: Service | NeedsLock,
-		Summary: "impl/likes counts a like, protected as the parameter `defence` says; every like has the same user, " +
+		Summary: "impl/apps/likes counts a like, protected as the parameter `defence` says; every like has the same user, " +
 			"post and request",
 		Example:     "like",
 		Plan:        i18n.New("add a like", "点赞"),
@@ -51,7 +51,7 @@ var (
 			{Name: "D", Type: TypeDuration},
 		},
 		Flags: []string{"no-lock", "no-recheck"},
-		Summary: "impl/cache fills a cache, the first resource, from the second. If the cache is not 0, the step ends " +
+		Summary: "impl/apps/cache fills a cache, the first resource, from the second. If the cache is not 0, the step ends " +
 			"as `already`. Otherwise it takes the lock, looks again, and copies the value in a query that takes " +
 			"D. The flags omit the lock, or the second look",
 		Example: "fetch stock stock 100ms",
@@ -62,7 +62,7 @@ var (
 		Name: "book", Traits: Service | Wraps,
 		Args:  []Arg{{Name: "NAME", Type: TypeResource}, {Name: "D", Type: TypeDuration}},
 		Flags: []string{"by-lock"},
-		Summary: "impl/seats holds the only seat for `ttl` and sells it; the payment takes D and adds 1 to the " +
+		Summary: "impl/apps/seats holds the only seat for `ttl` and sells it; the payment takes D and adds 1 to the " +
 			"resource. With `by-lock`, the client holds the seat by taking the lock instead of writing the seat's " +
 			"row",
 		Example: "book stock 12m",

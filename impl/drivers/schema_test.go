@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/impl/apps/likes"
 	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
-	"github.com/lockstep-sim/lockstep/impl/likes"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"

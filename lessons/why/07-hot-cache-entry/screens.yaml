@@ -6,7 +6,7 @@ sheets:
     blocks:
       - caption: ["The function that each client ran", "查缓存，未命中就加锁，然后直接重建"]
         run: lock-only
-        of: impl/cache/antipattern/fetch.go
+        of: impl/apps/cache/antipattern/fetch.go
         text: |
           func FetchWithoutRecheck[V any](ctx context.Context, e cache.Entry[V],
             l lock.Locker, key string) (V, error) {

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/impl/cache"
-	cacheanti "github.com/lockstep-sim/lockstep/impl/cache/antipattern"
+	"github.com/lockstep-sim/lockstep/impl/apps/cache"
+	cacheanti "github.com/lockstep-sim/lockstep/impl/apps/cache/antipattern"
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
 )
 

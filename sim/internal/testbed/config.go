@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/apps/likes"
 	"github.com/lockstep-sim/lockstep/impl/consullock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
-	"github.com/lockstep-sim/lockstep/impl/likes"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 	"github.com/lockstep-sim/lockstep/sim/store/redisstore"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqlstore"

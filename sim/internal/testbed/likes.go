@@ -5,8 +5,8 @@ import (
 	"database/sql"
 	"errors"
 
+	"github.com/lockstep-sim/lockstep/impl/apps/likes"
 	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
-	"github.com/lockstep-sim/lockstep/impl/likes"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/sim/internal/twin/locks"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqlstore"

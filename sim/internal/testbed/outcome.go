@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/verbs"
+	"github.com/lockstep-sim/lockstep/impl/apps/likes"
+	"github.com/lockstep-sim/lockstep/impl/apps/seats"
 	"github.com/lockstep-sim/lockstep/impl/fencing"
-	"github.com/lockstep-sim/lockstep/impl/likes"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
-	"github.com/lockstep-sim/lockstep/impl/seats"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 	"github.com/lockstep-sim/lockstep/sim/trace"

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/verbs"
+	"github.com/lockstep-sim/lockstep/impl/apps/likes"
+	likesanti "github.com/lockstep-sim/lockstep/impl/apps/likes/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/consullock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
-	"github.com/lockstep-sim/lockstep/impl/likes"
-	likesanti "github.com/lockstep-sim/lockstep/impl/likes/antipattern"
 	"github.com/lockstep-sim/lockstep/sim/store/redisstore"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqlstore"
 )

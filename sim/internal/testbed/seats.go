@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/impl/seats"
-	seatsanti "github.com/lockstep-sim/lockstep/impl/seats/antipattern"
+	"github.com/lockstep-sim/lockstep/impl/apps/seats"
+	seatsanti "github.com/lockstep-sim/lockstep/impl/apps/seats/antipattern"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqlstore"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/verbs"
+	"github.com/lockstep-sim/lockstep/impl/apps/likes"
 	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
 	fencinganti "github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing/antipattern"
-	"github.com/lockstep-sim/lockstep/impl/likes"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	sqlanti "github.com/lockstep-sim/lockstep/impl/sqllock/antipattern"

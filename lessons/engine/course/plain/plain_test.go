@@ -122,7 +122,7 @@ var calls = map[string]string{
 }
 
 // aboutData matches the code that a lesson's clients run on their data.
-var aboutData = regexp.MustCompile(`^impl/(fencing/|likes/|cache/|seats/|rowlock/(config|intx|tx)\.go)`)
+var aboutData = regexp.MustCompile(`^impl/(fencing/|apps/|rowlock/(config|intx|tx)\.go)`)
 
 // Every request about a plain lock comes from a line that names it, and every variant has a lesson.
 func TestLessons_stepsNameTheirLines(t *testing.T) {

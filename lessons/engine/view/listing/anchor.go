@@ -27,10 +27,10 @@ var guards = map[string]anchor{
 
 // nestings holds the function that orders lock and transaction, by the parameter order.
 var nestings = map[string]anchor{
-	"outside":        {"impl/likes/locked.go", ") LikeLocked("},
-	"inside":         {"impl/likes/antipattern/antipattern.go", "func ReleaseInside("},
-	"declarative":    {"impl/likes/antipattern/antipattern.go", "func lockAndLike("},
-	"early-snapshot": {"impl/likes/antipattern/antipattern.go", "s.Total("},
+	"outside":        {"impl/apps/likes/locked.go", ") LikeLocked("},
+	"inside":         {"impl/apps/likes/antipattern/antipattern.go", "func ReleaseInside("},
+	"declarative":    {"impl/apps/likes/antipattern/antipattern.go", "func lockAndLike("},
+	"early-snapshot": {"impl/apps/likes/antipattern/antipattern.go", "s.Total("},
 	"plain-outside":  {"impl/plain/internal/like/like.go", ") Like("},
 	"plain-inside":   {"impl/plain/internal/like-unlock-first/like.go", ") Like("},
 	"plain-helper":   {"impl/plain/internal/like-helper/like.go", ") insertLocked("},

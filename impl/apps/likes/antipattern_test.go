@@ -6,9 +6,9 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/impl/apps/likes"
+	"github.com/lockstep-sim/lockstep/impl/apps/likes/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
-	"github.com/lockstep-sim/lockstep/impl/likes"
-	"github.com/lockstep-sim/lockstep/impl/likes/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"

@@ -6,7 +6,7 @@ import (
 	"context"
 	"errors"
 
-	"github.com/lockstep-sim/lockstep/impl/likes"
+	"github.com/lockstep-sim/lockstep/impl/apps/likes"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 )

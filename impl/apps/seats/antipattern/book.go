@@ -6,8 +6,8 @@ import (
 	"database/sql"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/apps/seats"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/impl/seats"
 )
 
 // BookUnderLock is WRONG: the lock named key is the only hold on the seat. If the payment takes

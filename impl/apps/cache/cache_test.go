@@ -10,7 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/impl/cache"
+	"github.com/lockstep-sim/lockstep/impl/apps/cache"
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/lock/antipattern"

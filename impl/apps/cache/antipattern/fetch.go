@@ -5,7 +5,7 @@ package antipattern
 import (
 	"context"
 
-	"github.com/lockstep-sim/lockstep/impl/cache"
+	"github.com/lockstep-sim/lockstep/impl/apps/cache"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
