@@ -31,7 +31,7 @@ func (s shop) mark(schema string) {
 	s.exec("COMMENT ON TABLE " + schema + ".lockstep_locks IS 'deliberately separate'")
 }
 
-func TestOpen_neighbours(t *testing.T) {
+func TestTables_neighbours(t *testing.T) {
 	cases := map[string]func(shop){
 		"one user, with and without a schema": func(s shop) {
 			named := s.url("postgres") + "&schema=locks"
@@ -51,7 +51,7 @@ func TestOpen_neighbours(t *testing.T) {
 			s.install("locks")
 			s.mark("locks")
 			s.wantOneLock(s.asAdvised(s.url("app")), s.url("job")+"&table=public.lockstep_locks")
-			s.wantOneLock(s.asAdvised(s.url("app")+"&schema=locks"), s.url("job")+"&table=locks.lockstep_locks")
+			s.wantOneLock(s.url("app")+"&schema=locks", s.url("job")+"&table=locks.lockstep_locks")
 		},
 		"several other tables": func(s shop) {
 			s.install("shop")
@@ -98,7 +98,7 @@ func TestOpen_neighbours(t *testing.T) {
 }
 
 // The constructors find the table that lock.Open finds, and refuse what it refuses.
-func TestNew_pathOfOneSchema(t *testing.T) {
+func TestTables_pathOfOneSchema(t *testing.T) {
 	inShop(t, map[string]func(shop){"": func(s shop) {
 		s.exec("ALTER ROLE app SET search_path = shop")
 		for _, params := range []string{"", "&search_path=shop", "&options=--search_path%3Dshop", "&search_path=shop,locks"} {

@@ -22,7 +22,7 @@ func tableURL(user string, hosts ...string) string {
 	return "postgres://" + user + "@" + strings.Join(hosts, ",") + "/postgres?sslmode=disable"
 }
 
-func TestOpen_postgresTable(t *testing.T) {
+func TestTables_rightsAndNames(t *testing.T) {
 	t.Parallel()
 	b := sqltest.Postgres(t)
 	server := b.Server.(*realserver.PostgresServer)

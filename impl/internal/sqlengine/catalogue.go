@@ -84,13 +84,13 @@ func (s Schema) namesSchema(ctx context.Context) (bool, error) {
 // createAlone returns SQL that creates the tables unless a schema has a namesake. An advisory lock on the name
 // makes the test and the creation one step. A higher level than READ COMMITTED would take its snapshot before
 // that lock, and miss the table of the lock's previous holder. Statements sent together are one transaction.
-func (s Schema) createAlone(schema string) string {
+func (s Schema) createAlone() string {
 	const key = "x'6c6f636b73746570'::bigint" // "lockstep" in ASCII, which release 12 locks for every name
 	block := "BEGIN PERFORM pg_advisory_xact_lock_shared(" + key + "); " +
 		"PERFORM pg_advisory_xact_lock(" + key + " + hashtext(" + relname(s.Tables[0]) + ")); " +
 		"IF NOT EXISTS (SELECT " + s.fromNamesakes() + ") THEN "
 	for i := range s.Tables {
-		block += s.statement(i, schema) + "; "
+		block += s.statement(i) + "; "
 	}
 	return "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; DO " + literal(block+"END IF; END")
 }

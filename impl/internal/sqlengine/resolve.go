@@ -110,7 +110,7 @@ func (s Schema) createFirst(ctx context.Context) (schema string, err error) {
 	if err != nil || p.HasTable || p.separate || p.Name == "" {
 		return p.Name, err
 	}
-	err = s.create(ctx, s.createAlone(p.Name))
+	err = s.create(ctx, s.createAlone())
 	if levelIsFixed.match(err) {
 		err = fmt.Errorf("%w: only at READ COMMITTED can a transaction see whether another client has just created table %s: "+
 			"create it outside, or name its schema: %w", lock.ErrInvalid, s.Tables[0], err)

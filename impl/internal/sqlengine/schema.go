@@ -70,7 +70,7 @@ func (s Schema) Create(ctx context.Context) (err error) {
 		var exists bool
 		exists, err = s.exists(ctx, Qualify(s.in, s.Tables[i]))
 		if err == nil && !exists {
-			err = s.create(ctx, s.statement(i, s.in))
+			err = s.create(ctx, s.statement(i))
 		}
 	}
 	err = explainSyntax(s.Tables[0], err)
@@ -81,12 +81,12 @@ func (s Schema) Create(ctx context.Context) (err error) {
 }
 
 // statement returns the CREATE TABLE for one of the tables. A lock's statements name the schema of
-// PostgreSQL, if there is one; those on data follow the search_path.
-func (s Schema) statement(i int, schema string) string {
+// PostgreSQL, once it is known; those on data follow the search_path.
+func (s Schema) statement(i int) string {
 	if !s.forLock {
 		return s.Statements[i]
 	}
-	return strings.Replace(s.Statements[i], "EXISTS "+s.Tables[i], "EXISTS "+Qualify(schema, s.Tables[i]), 1)
+	return strings.Replace(s.Statements[i], "EXISTS "+s.Tables[i], "EXISTS "+Qualify(s.in, s.Tables[i]), 1)
 }
 
 // exists asks first because IF NOT EXISTS needs the CREATE privilege even if the table
