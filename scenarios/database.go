@@ -13,6 +13,8 @@ import (
 //
 //	scenarios.VerifyOn(t, "testdata", "postgres://tester:secret@localhost:5432")
 //
+// A file's puzzle runs on that server too. If it can run only on the built-in database, it runs there, and the log says so.
+//
 // It works in scratch databases of its own, and drops them when the test ends. It refuses a statement that names
 // another database, but the SQL has all rights of the URL's user, so use only files that you trust.
 //

@@ -10,7 +10,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// PuzzleLines reports each variant's shortest win, or that it has none. A win is no failure, unless [Fallen] names it.
+// PuzzleLines reports each variant's win, or that it has none, and where the puzzle has run.
+// A win is no failure, unless [Fallen] names it.
 func PuzzleLines(sc *script.Scenario, s *schedule.Solution) (lines []string) {
 	holds := false
 	for i, v := range s.Variants {
@@ -37,6 +38,12 @@ func PuzzleLines(sc *script.Scenario, s *schedule.Solution) (lines []string) {
 		legend += fmt.Sprintf("; A is %s, and B is %s", s.Clients[0], s.Clients[1])
 	}
 	lines = append(lines, legend)
+	if !s.Server.IsZero() {
+		lines = append(lines, s.Server.En)
+	}
+	if s.NotOnServer != nil {
+		lines = append(lines, "notice: "+s.NotOnServer.Error())
+	}
 	if holds {
 		lines = append(lines, "not tried: "+schedule.NotTried(sc).En+". lockstep break tries more faults")
 	}

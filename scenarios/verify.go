@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -29,8 +30,9 @@ const updateVariable = "LOCKSTEP_UPDATE"
 // without scenarios fail too. Notices are only logged. A folder's files with a [SkipReason] are skipped, but the
 // test fails if that leaves none.
 //
-// A file with puzzle lines has a further subtest, "puzzle", which logs each variant's shortest win. It fails if
-// the file cannot be a fair puzzle, or if an order breaks a variant on its "puzzle holds" line.
+// A file with puzzle lines has a further subtest, "puzzle", which logs a win for each variant that has one. It fails if
+// the file cannot be a fair puzzle, or if an order breaks a variant on its "puzzle holds" line. To be quick, it stops
+// at a variant's first win, which may be longer than the one that "lockstep verify" reports.
 //
 // With LOCKSTEP_UPDATE=1 in the environment, Verify formats each file and records the traces of all its
 // variants in it, unless an expectation fails.
@@ -128,9 +130,22 @@ func verifyFile(ctx context.Context, t *testing.T, sc *script.Scenario, file str
 	}
 }
 
+// progressGap is the time between two lines of a long search's progress, which "go test -v" shows.
+const progressGap = 5 * time.Second
+
 func verifyPuzzle(ctx context.Context, t *testing.T, sc *script.Scenario) {
 	t.Helper()
-	solution, err := schedule.Solver{}.Solve(ctx, sc)
+	last := time.Now()
+	solver := schedule.Solver{Progress: func(variant string, positions int) {
+		if time.Since(last) >= progressGap {
+			t.Logf("searching %s: %d positions", variant, positions)
+			last = time.Now()
+		}
+	}}
+	solution, err := solver.Verdicts(ctx, sc)
+	if _, refused := errors.AsType[script.Errors](err); refused { // "lockstep verify" passes a file if either search does
+		solution, err = solver.Solve(ctx, sc)
+	}
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,13 +21,14 @@ const DatabaseFlag = "--database"
 
 const databaseLong = `
 
---database runs a file's own SQL on a real PostgreSQL or MySQL, in scratch
-databases that are dropped afterwards. That SQL has all rights of the URL's
-user, so use only files that you trust.`
+--database runs a file's own SQL, and its puzzle, on a real PostgreSQL or MySQL,
+in scratch databases that are dropped afterwards. That SQL has all rights of the
+URL's user, so use only files that you trust.`
 
 // addDatabase gives a command the flag --database. It connects before the command runs, and drops the
-// scratch databases afterwards, even if a signal has ended the command.
-func (a *App) addDatabase(cmd *cobra.Command) {
+// scratch databases afterwards, even if a signal has ended the command. Before it connects, check says whether the
+// command's arguments suit a server of some store.
+func (a *App) addDatabase(cmd *cobra.Command, check func(store string, args []string) error) {
 	url := cmd.Flags().String("database", "", "run the file's SQL on the server at `URL`")
 	CompleteFunc(cmd, "database", cobra.NoFileCompletions)
 	cmd.Long += databaseLong
@@ -38,7 +39,14 @@ func (a *App) addDatabase(cmd *cobra.Command) {
 		}
 		ctx, stop := UntilHangUp(cmd.Context())
 		defer stop()
-		server, err := connectFor(ctx, *url, args)
+		store, err := realdb.StoreOf(*url)
+		if err != nil {
+			return fmt.Errorf("%s: %w", DatabaseFlag, err)
+		}
+		if err := check(store, args); err != nil {
+			return err
+		}
+		server, err := realdb.Connect(ctx, *url)
 		if err != nil {
 			return err
 		}
@@ -64,25 +72,28 @@ func UntilHangUp(ctx context.Context) (context.Context, context.CancelFunc) {
 	return signal.NotifyContext(ctx, syscall.SIGHUP)
 }
 
-// connectFor connects to a server, unless it does not suit the named scenarios. The command reports those that
-// cannot be opened.
-func connectFor(ctx context.Context, url string, names []string) (*realdb.Server, error) {
-	store, err := realdb.StoreOf(url)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", DatabaseFlag, err)
-	}
+// checkScenarios fails if a server does not suit the named scenarios. The command reports those that cannot be opened.
+func checkScenarios(store string, names []string) error {
 	if len(names) == 0 {
-		return nil, fmt.Errorf("%s needs a file with SQL", DatabaseFlag)
+		return fmt.Errorf("%s needs a file with SQL", DatabaseFlag)
 	}
 	for _, name := range names {
 		_, isKind := script.Kinds[name]
 		if sc, err := OpenScenario(name); err == nil && !isKind && scenarios.Misfit(sc, store) != "" {
-			return nil, fmt.Errorf("%s: %s %s", DatabaseFlag, script.Printable(name), scenarios.Misfit(sc, store))
+			return fmt.Errorf("%s: %s %s", DatabaseFlag, script.Printable(name), scenarios.Misfit(sc, store))
 		} else if isKind || IsRecording(name) {
-			return nil, fmt.Errorf("%s needs a file with SQL, and %s is none", DatabaseFlag, script.Printable(name))
+			return fmt.Errorf("%s needs a file with SQL, and %s is none", DatabaseFlag, script.Printable(name))
 		}
 	}
-	return realdb.Connect(ctx, url)
+	return nil
+}
+
+// checkPlan fails if no plan is named. The planner says which of a plan's files do not suit the server.
+func checkPlan(_ string, names []string) error {
+	if len(names) == 0 {
+		return fmt.Errorf("%s needs a plan that names a file with SQL", DatabaseFlag)
+	}
+	return nil
 }
 
 // HideDatabase returns the arguments with the word URL in place of the value of --database.

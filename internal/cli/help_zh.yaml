@@ -78,7 +78,7 @@ commands:
       加上 -- COMMAND，就和 lockstep run 一样，通过驱动用你自己的锁跑一个方案，
       再打开运行记录。}}
 
-      --database 把文件里的 SQL 放到真实的 PostgreSQL 或 MySQL 上执行，用的是临时
+      --database 把文件里的 SQL 和谜题放到真实的 PostgreSQL 或 MySQL 上执行，用临时
       数据库，结束后删除。这些 SQL 拥有 URL 中用户的全部权限，请只运行可信的文件。
   web:
     short: 在浏览器里学习，还能自己制造故障
@@ -91,6 +91,9 @@ commands:
       FILE 是场景文件或运行记录，保存后刷新页面即可。这时地址里带有一段随机密钥，
       本机的其他用户不知道它，就打不开页面。
       想换浏览器，请设置环境变量 BROWSER。不加 --lang 时，页面跟随浏览器的语言。
+
+      --database 把文件里的 SQL 和谜题放到真实的 PostgreSQL 或 MySQL 上执行，用临时
+      数据库，结束后删除。这些 SQL 拥有 URL 中用户的全部权限，请只运行可信的文件。
   practice:
     short: 动手写一把锁或修复 bug，自动判题
     long: |-
@@ -140,6 +143,9 @@ commands:
         6 min   our files/double payment.scn
         8 min   exercise redis/06, redis/07
         3 min   quiz
+
+      --database 把文件里的 SQL 和谜题放到真实的 PostgreSQL 或 MySQL 上执行，用临时
+      数据库，结束后删除。这些 SQL 拥有 URL 中用户的全部权限，请只运行可信的文件。
   interview:
     short: 生成面试用的页面，用来面试别人
     long: |-
@@ -166,6 +172,9 @@ commands:
         6 min   case
 
       想自己练习，请运行 lockstep 再按 i。
+
+      --database 把文件里的 SQL 和谜题放到真实的 PostgreSQL 或 MySQL 上执行，用临时
+      数据库，结束后删除。这些 SQL 拥有 URL 中用户的全部权限，请只运行可信的文件。
     flags:
       output: 把页面写到目录 `DIR`
       plan: 输出面试计划，可以照着改成自己的

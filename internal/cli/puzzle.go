@@ -2,13 +2,16 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/sim/schedule"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
 
 var textSolving = i18n.New("Searching the puzzle: %s, %d positions. Ctrl-C stops.",
@@ -31,10 +34,20 @@ func (a *App) solver() schedule.Solver {
 	return schedule.Solver{Cache: schedule.CacheFolder(), Progress: progress}
 }
 
-// openPuzzle searches a file's puzzle, and prepares it as the player and the pages do, so that it fails where they would.
-func (a *App) openPuzzle(ctx context.Context, sc *script.Scenario) (*schedule.Solution, error) {
+// judgePuzzle searches a file's puzzle, and prepares it as the player and the pages do. If they would refuse it although
+// [scenarios.Verify] gets its verdicts, such as when only a variant with a win is too large, it returns those verdicts
+// and a notice.
+func (a *App) judgePuzzle(ctx context.Context, sc *script.Scenario) (_ *schedule.Solution, notices []string, _ error) {
 	defer a.Progress("")
 	solver, lib := a.solver(), library.New(sc)
 	lib.PuzzleCache = solver.Cache
-	return lib.Solve(ctx, solver.Progress)
+	solution, refused := lib.Solve(ctx, solver.Progress)
+	if refused == nil || ctx.Err() != nil || errors.Is(refused, realdb.ErrServer) {
+		return solution, nil, refused
+	}
+	solution, err := solver.Verdicts(ctx, sc)
+	if _, refusedToo := errors.AsType[script.Errors](err); refusedToo {
+		return nil, nil, refused
+	}
+	return solution, strings.Split("notice: it has verdicts, but nobody can play it: "+refused.Error(), "\n"), err
 }

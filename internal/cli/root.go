@@ -56,8 +56,11 @@ var groups = []struct {
 	{"Other", []string{"version", "completion", "help"}},
 }
 
-// takeDatabase names the commands that have the flag --database.
-var takeDatabase = []string{"play", "run", "verify", "export", "break"}
+// The commands that have the flag --database, for the files that they name, or that their plan does.
+var (
+	takeDatabase        = []string{"play", "web", "run", "verify", "export", "break"}
+	takeDatabaseForPlan = []string{"training", "interview"}
+)
 
 // addCommands adds the commands that this program has. It panics if one of them is in no group.
 func (a *App) addCommands(root *cobra.Command) {
@@ -81,7 +84,9 @@ func (a *App) addCommands(root *cobra.Command) {
 				root.AddGroup(&cobra.Group{ID: group.title, Title: group.title + ":"})
 			}
 			if slices.Contains(takeDatabase, name) {
-				a.addDatabase(c)
+				a.addDatabase(c, checkScenarios)
+			} else if slices.Contains(takeDatabaseForPlan, name) {
+				a.addDatabase(c, checkPlan)
 			}
 			c.GroupID = group.title
 			fitHelp(c)

@@ -176,7 +176,7 @@ func (v *verification) verify(ctx context.Context, name string, named bool) erro
 	}
 	lines := v.details(report, name)
 	if sc.IsPuzzle() && scenarios.IsFile(name) && report.OK() {
-		solution, err := v.openPuzzle(ctx, report.Scenario)
+		solution, notices, err := v.judgePuzzle(ctx, report.Scenario)
 		if err != nil {
 			return v.unusable(ctx, name, err)
 		}
@@ -185,7 +185,7 @@ func (v *verification) verify(ctx context.Context, name string, named bool) erro
 			v.failed++
 			v.failedVariants += len(fallen)
 		}
-		lines = append(lines, scenarios.PuzzleLines(sc, solution)...)
+		lines = slices.Concat(lines, scenarios.PuzzleLines(sc, solution), notices)
 	}
 	return v.report(word, name, lines...)
 }

@@ -61,7 +61,7 @@ func (p *plan) useServer(ctx context.Context) error {
 		return &UsageError{fmt.Sprintf("%s: variant %s runs its SQL on %s, but the URL is one of %s",
 			script.Printable(p.sc.File), p.variant.Name.Text, own.Store, server.Store())}
 	}
-	own.Open = func(cfg realdb.Config) (*realdb.DB, error) { return server.Open(ctx, cfg) }
+	own.Open = func(cfg realdb.Config) (simsql.Database, error) { return realdb.Open(ctx, cfg) }
 	return nil
 }
 

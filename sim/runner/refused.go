@@ -16,16 +16,14 @@ import (
 )
 
 // ErrRefused is wrapped, together with a script.Errors that has the reasons, by the error of a run whose own SQL is
-// wrong, or is more than the built-in database can run exactly.
+// wrong, or is more than the built-in database can run exactly. That error also wraps the [*simsql.Refusal] that has
+// ended the run.
 var ErrRefused = errors.New("the SQL is refused")
 
-// Refusals returns the reasons of an error that wraps [ErrRefused], without the advice to use a real database.
-// It returns nil for any other error.
-func Refusals(err error) script.Errors {
-	if e, ok := errors.AsType[*refusedError](err); ok {
-		return e.reasons()
-	}
-	return nil
+// ServerOffer returns the advice that comes first when the built-in database refuses SQL for a store.
+func ServerOffer(store string) string {
+	return fmt.Sprintf("to run this SQL unchanged on a real server, add --database %s://USER@HOST, or call scenarios.VerifyOn "+
+		"in a test. Without a server:", store)
 }
 
 // RefusedInDraft returns what the built-in database refuses of the SQL of a file with mistakes.
@@ -34,9 +32,9 @@ func RefusedInDraft(d *script.Draft) script.Errors {
 	for _, v := range d.SQL() {
 		p := &plan{params: v.Params}
 		schema, statements := slicex.Map(v.Schema, p.statement), slicex.Map(v.Statements, p.statement)
-		e.refusals = append(e.refusals, testbed.Review(v.Store, schema, statements)...)
+		e.store, e.refusals = v.Store, append(e.refusals, testbed.Review(v.Store, schema, statements)...)
 	}
-	return e.reasons()
+	return e.withServer()
 }
 
 // refusedError lists the refused statements of a file.
@@ -48,7 +46,7 @@ type refusedError struct {
 
 func (e *refusedError) Error() string { return e.withServer().Error() }
 
-func (e *refusedError) Unwrap() []error { return []error{e.withServer(), ErrRefused} }
+func (e *refusedError) Unwrap() []error { return []error{e.withServer(), ErrRefused, e.refusals[0]} }
 
 // reasons returns each message once, at its first position, and names its further lines.
 func (e *refusedError) reasons() (errs script.Errors) {
@@ -74,13 +72,13 @@ func (e *refusedError) reasons() (errs script.Errors) {
 	return errs
 }
 
-// withServer returns the reasons. The last one offers a real database, if that would help and the file is no puzzle.
+// withServer returns the reasons, after the offer of a real database if that would help.
 func (e *refusedError) withServer() script.Errors {
 	errs := e.reasons()
-	if !e.sc.IsPuzzle() && slices.ContainsFunc(e.refusals, func(r *simsql.Refusal) bool { return r.Inexact }) {
-		errs[len(errs)-1].Msg += fmt.Sprintf("; or run the file on a real server, with --database %s://USER@HOST", e.store)
+	if !slices.ContainsFunc(e.refusals, func(r *simsql.Refusal) bool { return r.Inexact }) {
+		return errs
 	}
-	return errs
+	return slices.Insert(errs, 0, script.Error{File: e.sc.File, Pos: errs[0].Pos, Msg: ServerOffer(e.store)})
 }
 
 // refused returns the error for a statement that has ended the run. On the built-in database, it also lists

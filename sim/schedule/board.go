@@ -19,6 +19,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
 
 // Board is one variant of a puzzle. Its methods are safe for concurrent use.
@@ -35,6 +36,7 @@ type Board struct {
 	others  []script.Client  // that no move controls
 	extra   string           // the keys among [puzzle.WaitAlmost] and [puzzle.FreezeWork] that it offers
 	mutex   bool             // the lock sends no requests, and taking it is a step all the same
+	tape    *realdb.Tape     // of the real database on which it runs; nil for the built-in one
 	byTime  bool             // no step breaks the rule, but the passing of time
 }
 

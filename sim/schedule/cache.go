@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 
 	"github.com/lockstep-sim/lockstep/base/wholefile"
-	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // CacheFolder returns the user's folder for [Solver.Cache], or "" if there is none.
@@ -23,12 +22,12 @@ func CacheFolder() string {
 // cacheEntry holds the graphs of one file. A later search of that file replaces it, so the cache does not grow
 // with each edit.
 type cacheEntry struct {
-	Key string `json:"key"` // of the file's content and the program's build
+	Key string `json:"key"` // of the file's content, the program's build and a real server's settings
 	graphs
 }
 
 // entryOf returns the file and the key of a scenario's entry. The file is empty if there can be none.
-func (s Solver) entryOf(sc *script.Scenario) (file, key string) {
+func (s solving) entryOf() (file, key string) {
 	program, err := os.Executable()
 	if err != nil || s.Cache == "" {
 		return "", ""
@@ -37,14 +36,17 @@ func (s Solver) entryOf(sc *script.Scenario) (file, key string) {
 	if err != nil {
 		return "", ""
 	}
-	source, _ := filepath.Abs(sc.File) // any name will do, because the key decides
-	name := fmt.Sprintf("%.8x.json", sha256.Sum256([]byte(source)))
-	return filepath.Join(s.Cache, name), fmt.Sprintf("%x %d %d", sha256.Sum256(sc.Source()), build.Size(), build.ModTime().UnixNano())
+	source, _ := filepath.Abs(s.sc.File) // any name will do, because the key decides
+	key = fmt.Sprintf("%x %d %d", sha256.Sum256(s.sc.Source()), build.Size(), build.ModTime().UnixNano())
+	if s.tape != nil {
+		source, key = source+" on a server", key+" "+s.tape.Server().Settings()
+	}
+	return filepath.Join(s.Cache, fmt.Sprintf("%.8x.json", sha256.Sum256([]byte(source)))), key
 }
 
 // cached returns the graphs of an earlier search, and whether there are any.
-func (s Solver) cached(sc *script.Scenario, boards []*Board) (graphs, bool) {
-	file, key := s.entryOf(sc)
+func (s solving) cached(boards []*Board) (graphs, bool) {
+	file, key := s.entryOf()
 	data, err := os.ReadFile(file)
 	var entry cacheEntry
 	if err != nil || json.Unmarshal(data, &entry) != nil || entry.Key != key || len(entry.Graphs) != len(boards) {
@@ -59,8 +61,8 @@ func (s Solver) cached(sc *script.Scenario, boards []*Board) (graphs, bool) {
 }
 
 // keep ignores errors, which only make the next start search again.
-func (s Solver) keep(sc *script.Scenario, found graphs) {
-	file, key := s.entryOf(sc)
+func (s solving) keep(found graphs) {
+	file, key := s.entryOf()
 	if file == "" || os.MkdirAll(s.Cache, 0o700) != nil {
 		return
 	}

@@ -30,7 +30,7 @@ puzzle moves: order
 func TestSolve_namesAllRefusedSQL(t *testing.T) {
 	text := strings.NewReplacer("uses INT)", "uses INT CHECK (uses < 9))", "AND uses = 0", "RETURNING uses").Replace(coupon)
 	_, err := Solver{}.Solve(t.Context(), parse(t, text))
-	if err == nil || strings.Contains(err.Error(), "--database") ||
+	if err == nil ||
 		!strings.Contains(err.Error(), "run CHECK: drop it") || !strings.Contains(err.Error(), "run RETURNING: read") {
 		t.Errorf("got %v", err)
 	}

@@ -3,7 +3,6 @@ package schedule
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -114,7 +113,7 @@ func (p *position) run(ctx context.Context, end time.Duration, how ending) (*pos
 		open = never
 	}
 	sc, d := q.spell(open).scenario(p.parsed), &director{board: p.board, position: q, ending: how}
-	result, err := runner.Settings{Scenario: sc, Faults: q.troubleFaults(), NoSource: true, Director: d}.Run(ctx)
+	result, err := runner.Settings{Scenario: sc, Faults: q.troubleFaults(), NoSource: true, Director: d}.Run(p.board.Context(ctx))
 	if err != nil {
 		return nil, how, p.failed(cmp.Or(d.unworded, err))
 	}
@@ -129,12 +128,9 @@ func (p *position) run(ctx context.Context, end time.Duration, how ending) (*pos
 	return q, d.ending, nil
 }
 
-// failed words an error of the position's run. It omits the place in the scenario, which no author has written.
+// failed words an error of the position's run.
 func (p *position) failed(err error) error {
-	if mistakes, ok := errors.AsType[script.Errors](err); ok {
-		err = errors.New(mistakes[0].Msg)
-	}
-	return fmt.Errorf("after the moves %q: %w", p.moves, err)
+	return fmt.Errorf("after the moves %q: %w", p.moves, withoutPlace(err))
 }
 
 // damage returns the first event of a run that breaks all rules of the goal, or nil.

@@ -116,7 +116,7 @@ func checkRandomFile(t *testing.T, sc *script.Scenario, seed uint64) error {
 	if err != nil {
 		return err
 	}
-	found, err := (&solving{sc: sc}).solve(t.Context(), []SolvedVariant{{Board: boards[0]}})
+	found, err := solving{sc: sc}.searchAll(t.Context(), []SolvedVariant{{Board: boards[0]}})
 	if err != nil {
 		return err
 	}

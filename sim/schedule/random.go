@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -22,6 +23,9 @@ import (
 const (
 	timedStories = 100
 	timedFaults  = 3
+	// untapedStories is how many of them use a real server directly. The others play the tape, as the search does, so
+	// they would share a fault of it.
+	untapedStories = 20
 )
 
 // timedRun is a run of a board's steps with random times.
@@ -115,7 +119,7 @@ func (t timer) story(ctx context.Context, template *script.Scenario, first bool)
 		sc.Until = duration(r.until)
 		result, err := runner.Settings{Scenario: sc, NoSource: true}.Run(ctx)
 		if err != nil {
-			return nil, err
+			return nil, withoutPlace(err)
 		}
 		r.trace = result.Trace
 		runs = append(runs, r)
@@ -134,10 +138,18 @@ func (b *Board) tryTimes(ctx context.Context, seed uint64, longest time.Duration
 	}
 	shortest := slices.Min(b.limits())
 	stories, errs := make([][]timedRun, timedStories), make([]error, timedStories)
-	inParallel(timedStories, func(i int) {
+	tell := func(ctx context.Context, i int) {
 		t := timer{b, rand.New(rand.NewPCG(seed, uint64(i))), shortest, max(shortest, longest)}
 		stories[i], errs[i] = t.story(ctx, template, i == 0)
-	})
+	}
+	untaped := 0
+	if b.tape != nil {
+		untaped = untapedStories
+	}
+	for i := range untaped { // one at a time, because MySQL's named locks belong to the whole server
+		tell(realdb.With(ctx, b.tape.Server()), i)
+	}
+	inParallel(timedStories-untaped, func(i int) { tell(b.Context(ctx), untaped+i) })
 	for i, runs := range stories {
 		if errs[i] != nil {
 			return "", errs[i]

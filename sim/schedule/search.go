@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -26,8 +27,9 @@ const (
 	maxBoards    = 50_000    // in its graph, which has a position again for each history that shows
 )
 
-// batch is the number of nodes that a search expands before it looks at its limits, and reports its progress.
-const batch = 128
+// The number of nodes that a search expands before it looks at its limits, and reports its progress. It does not depend
+// on the number of processors, so that every machine finds the same win.
+const batch, deepBatch = 64, 4
 
 // searchMemory is how many bytes of garbage a search may keep.
 const searchMemory = 256 << 20
@@ -54,13 +56,16 @@ type edge struct {
 type search struct {
 	*Board
 	verdictOnly bool               // it words no position, and ends at the first win
+	deep        bool               // with verdictOnly: it goes on from the latest nodes, which finds a win sooner, but not the shortest
+	only        *string            // unless nil, it plays just these moves
 	limit       int                // of positions
 	progress    func(added int)    // unless nil, it is told of each batch
 	observe     func(*trace.Trace) // unless nil, it gets each run
 
 	moves  []puzzle.Move
 	nodes  []*node
-	next   [][]edge // for each node and move
+	next   [][]edge // for each node and move; nil until the node is expanded
+	open   []int    // the nodes that have yet to be expanded, in the order of finding
 	index  map[identity]int
 	events int
 	win    *node // the first one
@@ -97,7 +102,7 @@ func (b *Board) opening(ctx context.Context) (*position, error) {
 	return p, nil
 }
 
-// run goes breadth first, so that each node is reached by a shortest list of moves.
+// run goes breadth first unless it is deep, so that each node is reached by a shortest list of moves.
 func (s *search) run(ctx context.Context) error {
 	p, err := s.opening(ctx)
 	if err != nil {
@@ -109,20 +114,21 @@ func (s *search) run(ctx context.Context) error {
 	}
 	s.moves, s.index = s.Moves(), map[identity]int{}
 	s.add(first)
-	for len(s.next) < len(s.nodes) && !(s.verdictOnly && s.win != nil) {
+	for len(s.open) > 0 && !(s.verdictOnly && s.win != nil) {
 		if len(s.nodes) > s.limit || s.events > maxEvents {
 			return errTooLarge
 		}
-		all, err := s.expand(ctx, s.nodes[len(s.next):min(len(s.next)+batch, len(s.nodes))])
+		from := s.nextBatch()
+		all, err := s.expand(ctx, from)
 		if err != nil {
 			return err
 		}
-		for _, successors := range all {
+		for i, successors := range all {
 			var next []edge
 			for _, n := range successors {
 				next = append(next, s.add(n))
 			}
-			s.next = append(s.next, next)
+			s.next[from[i]] = next
 		}
 		if s.progress != nil {
 			s.progress(len(all))
@@ -131,10 +137,22 @@ func (s *search) run(ctx context.Context) error {
 	return nil
 }
 
+// nextBatch takes the nodes to expand next from the open ones.
+func (s *search) nextBatch() (nodes []int) {
+	if s.deep {
+		first := max(len(s.open)-deepBatch, 0)
+		nodes, s.open = slices.Clone(s.open[first:]), s.open[:first]
+	} else {
+		count := min(batch, len(s.open))
+		nodes, s.open = s.open[:count], s.open[count:]
+	}
+	return nodes
+}
+
 // expand returns the successors of each node, on all processors. Its error is that of the first node with one.
-func (s *search) expand(ctx context.Context, nodes []*node) ([][]*node, error) {
+func (s *search) expand(ctx context.Context, nodes []int) ([][]*node, error) {
 	all, errs := make([][]*node, len(nodes)), make([]error, len(nodes))
-	inParallel(len(nodes), func(i int) { all[i], errs[i] = s.successors(ctx, nodes[i]) })
+	inParallel(len(nodes), func(i int) { all[i], errs[i] = s.successors(ctx, s.nodes[nodes[i]]) })
 	return all, cmp.Or(errs...)
 }
 
@@ -159,6 +177,9 @@ func (s *search) successors(ctx context.Context, from *node) ([]*node, error) {
 	}
 	for i, m := range s.moves {
 		if s.verdictOnly && from.moves == "" && m.Key == puzzle.StepB && s.isSymmetric() {
+			continue
+		}
+		if s.only != nil && !strings.HasPrefix(*s.only, from.moves+m.Key) {
 			continue
 		}
 		q, err := from.move(ctx, m.Key)
@@ -230,6 +251,7 @@ func (s *search) add(n *node) edge {
 	if !known {
 		i = len(s.nodes)
 		s.index[n.id], s.nodes = i, append(s.nodes, n)
+		s.next, s.open = append(s.next, nil), append(s.open, i)
 	}
 	if n.won && s.win == nil {
 		s.win = n

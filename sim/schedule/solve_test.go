@@ -146,11 +146,6 @@ func TestSolve_refusals(t *testing.T) {
 			t.Errorf("%q for %q: %v, want %s", c.new, c.old, err, c.want)
 		}
 	}
-	inexact := strings.Replace(coupon, "ttl=2s", "ttl=2s isolation=serializable", 1)
-	if _, err := (Solver{}).Solve(t.Context(), parse(t, inexact)); err == nil || strings.Contains(err.Error(), "--database") ||
-		!strings.Contains(err.Error(), "puzzles run only on the built-in database") {
-		t.Errorf("SQL that needs a real database: %v", err)
-	}
 }
 
 func TestSearch_limit(t *testing.T) {
@@ -233,6 +228,7 @@ func TestSolve_files(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, err := Solver{}.Solve(t.Context(), testFile(t, name))
+			checkVerdicts(t, name, s, err)
 			if err != nil {
 				if strings.Contains(want, "=") || !strings.Contains(err.Error(), want) {
 					t.Errorf("got %v, want %s", err, want)
@@ -250,6 +246,29 @@ func TestSolve_files(t *testing.T) {
 				t.Errorf("got %s, want %s", got, want)
 			}
 		})
+	}
+}
+
+// checkVerdicts compares the quick search of a file with the result of its whole search.
+func checkVerdicts(t *testing.T, name string, whole *Solution, refused error) {
+	t.Helper()
+	quick, err := Solver{}.Verdicts(t.Context(), testFile(t, name))
+	if err != nil || refused != nil {
+		if fmt.Sprint(err) != fmt.Sprint(refused) {
+			t.Errorf("the quick search gives %v, and the whole one %v", err, refused)
+		}
+		return
+	}
+	for i, v := range quick.Variants {
+		if want := whole.Variants[i]; v.Variant != want.Variant || (v.Win == "") != (want.Win == "") || len(v.Win) < len(want.Win) {
+			t.Errorf("the quick search gives %q, and the whole one %q", wins(quick), wins(whole))
+		}
+		if p, err := v.play(t.Context(), v.Win); err != nil || p.broken() != (v.Win != "") {
+			t.Errorf("the quick win of %s does not replay: %v", v.Variant, err)
+		}
+		if positions := len(quick.Boards[i].Positions); positions != len(v.Win)+1 {
+			t.Errorf("%s has %d positions for the win %q", v.Variant, positions, v.Win)
+		}
 	}
 }
 
@@ -297,7 +316,7 @@ func TestSolve_timedRunsOverruleTheSearch(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	err = (&solving{sc: sc}).checkNoWin(t.Context(), SolvedVariant{Board: boards[1]}, 0, &sightings{})
+	err = solving{sc: sc}.checkNoWin(t.Context(), SolvedVariant{Board: boards[1]}, 0, &sightings{})
 	_, file, shown := strings.Cut(fmt.Sprint(err), "lockstep play:")
 	if !shown {
 		t.Fatalf("got %v", err)

@@ -1,7 +1,6 @@
 package commands
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
@@ -33,9 +32,6 @@ func findIncident(name string, lang i18n.Lang) (planner.Incident, error) {
 		return planner.Incident{}, err
 	}
 	in := incidents.Find(id)
-	if in.Server != "" {
-		return planner.Incident{}, fmt.Errorf("%s needs a real database, so a plan cannot show it", id)
-	}
 	sc, err := in.WithPuzzle(lang)
 	return planner.Incident{
 		Scenario: sc, Report: in.Report.In(lang), Remember: in.Remember.In(lang),

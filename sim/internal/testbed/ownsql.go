@@ -31,7 +31,7 @@ type OwnSQL struct {
 	Schema []simsql.Statement
 	Rules  []sqlstore.Rule
 	// Open returns a real database. If it is nil, the built-in one is used.
-	Open func(realdb.Config) (*realdb.DB, error)
+	Open func(realdb.Config) (simsql.Database, error)
 }
 
 // noLock is the kind of a run whose only store keeps the scenario's own SQL.
@@ -74,7 +74,9 @@ func (x *Testbed) DumpSQL() string {
 func (x *Testbed) openOwn(proc *kernel.Process) (simsql.Database, error) {
 	level := string(x.cfg.isolation)
 	if x.SQL.Open != nil {
+		all, rules := x.statements(), len(x.SQL.Rules)
 		return x.SQL.Open(realdb.Config{
+			File:      realdb.File{Schema: x.SQL.Schema, Rules: all[:rules], Steps: all[rules:]},
 			Isolation: level, After: x.timers(proc), Outside: x.k.Outside, Fail: x.k.Fail,
 			Unsure: func(why trace.Fact) {
 				x.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindNote, Fact: trace.NewFact("may-not-repeat", why)})

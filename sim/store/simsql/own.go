@@ -35,6 +35,9 @@ type Rereader interface {
 	Reread(Statement) (Answer, bool)
 }
 
+// Repeater is a [Database] that can answer a client's query again after a commit, at little cost and without an effect.
+type Repeater interface{ RepeatsQueries() }
+
 // Transparent is a session that shows the inside of its transaction, as that of a real server does not.
 type Transparent interface {
 	// Preview answers a query from the latest committed data, with and without the session's uncommitted

@@ -10,7 +10,6 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/schedule"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
 
 // Own is the puzzle of a user's file. Its other variants are the patches, of which any number may be right.
@@ -61,12 +60,8 @@ func (o *Own) Activities(ctx context.Context, texts map[i18n.Lang]catalog.Explan
 		})
 	}
 	m.Puzzle = r.catalogPuzzle(s.Puzzle, texts)
-	timeline := m.Puzzle.Timeline
-	m.Puzzle.Timeline = func(ctx context.Context, moves string) (*catalog.Round, error) {
-		return timeline(realdb.With(ctx, nil), moves) // the boards come from the built-in database
-	}
 	m.Puzzle.Scenario = o.saved
-	if err := r.addRounds(realdb.With(ctx, nil), m, texts); err != nil {
+	if err := r.addRounds(ctx, m, texts); err != nil {
 		return nil, err
 	}
 	for i, p := range m.Patches { // no screen of the route shows these rounds
@@ -88,7 +83,7 @@ func (o *Own) Scenario(ctx context.Context, round string) (*script.Scenario, err
 	if !isGame {
 		return nil, fmt.Errorf("%s has no round %q", o.rules.id, round)
 	}
-	f, _, err := o.rules.timelineFile(realdb.With(ctx, nil), board, moves)
+	f, _, err := o.rules.timelineFile(ctx, board, moves)
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +92,7 @@ func (o *Own) Scenario(ctx context.Context, round string) (*script.Scenario, err
 
 func (o *Own) saved(ctx context.Context, board int, moves string) (name, text string, err error) {
 	v, sc := o.Solution.Variants[board], o.rules.scenario
-	win, err := v.Board.Win(realdb.With(ctx, nil), moves)
+	win, err := v.Board.Win(ctx, moves)
 	if err != nil {
 		return "", "", err
 	}

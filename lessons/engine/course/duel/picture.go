@@ -11,7 +11,6 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/schedule"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
-	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -37,7 +36,7 @@ func (r *rules) newPainter(p *puzzle.Puzzle, texts map[i18n.Lang]catalog.Explana
 // picture implements [catalog.Puzzle.Picture].
 func (p *painter) picture(ctx context.Context, board int, moves string) (*catalog.Picture, error) {
 	const name = "game"
-	ctx = realdb.With(ctx, nil) // the boards come from the built-in database
+	ctx = p.boards[board].Context(ctx)
 	game, times, err := p.replayers[board].Replay(ctx, moves, wins(p.puzzle, board, moves))
 	if err != nil {
 		return nil, err

@@ -74,7 +74,7 @@ func (r *rules) timeline(
 		return nil, nil, err
 	}
 	b := &builder{file: f, id: r.id, texts: texts}
-	if err := b.runAll(ctx); err != nil {
+	if err := b.runAll(r.boards[board].Context(ctx)); err != nil {
 		return nil, nil, err
 	}
 	round, err := b.round(name)

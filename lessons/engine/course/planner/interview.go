@@ -124,7 +124,7 @@ func (s *shelf) ownTask(ctx context.Context, t topic, seed uint64) (agenda.Topic
 			return agenda.Topic{}, fmt.Errorf("%w (values are written like ttl=9s|12s)", unknownVariant(source{name: t.name}, lesson, name))
 		}
 	}
-	task, err := tasks.Own(ctx, sc, variants, t.offers, tasks.Lot(seed, t.name))
+	task, err := tasks.Own(s.databaseFor(ctx, t.name, sc), sc, variants, t.offers, tasks.Lot(seed, t.name))
 	if err != nil {
 		return agenda.Topic{}, err
 	}

@@ -3,6 +3,7 @@ package planner
 import (
 	"context"
 	"errors"
+	"fmt"
 	"path/filepath"
 	"slices"
 
@@ -11,8 +12,8 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
 
 // Incident is a scenario with the texts that a built-in incident adds to it. They are Markdown in one
@@ -38,6 +39,21 @@ func (s *shelf) load(src source) (Incident, error) {
 	return s.incidents(src.name, s.lang)
 }
 
+// databaseFor returns ctx without its real database if that is not the kind which a file or an incident names.
+// One plan can have SQL for both kinds.
+func (s *shelf) databaseFor(ctx context.Context, name string, sc *script.Scenario) context.Context {
+	server := realdb.From(ctx)
+	if server == nil {
+		return ctx
+	}
+	misfit := scenarios.Misfit(sc, server.Store())
+	if misfit == "" {
+		return ctx
+	}
+	s.notice(fmt.Sprintf("%s %s, so it ran without that server", script.Printable(name), misfit))
+	return realdb.With(ctx, nil)
+}
+
 // openOwn is [shelf.open] for a file or an incident. It leaves out all that the player says about the
 // file's expectations, which do not concern a room.
 func (s *shelf) openOwn(ctx context.Context, src source) (catalog.Lesson, []agenda.Showing, error) {
@@ -46,6 +62,7 @@ func (s *shelf) openOwn(ctx context.Context, src source) (catalog.Lesson, []agen
 		return catalog.Lesson{}, nil, err
 	}
 	sc := in.Scenario
+	ctx = s.databaseFor(ctx, src.name, sc)
 	lib := library.New(sc)
 	for _, stray := range lib.Prepare(ctx) {
 		s.notice(stray.Error())
@@ -60,9 +77,6 @@ func (s *shelf) openOwn(ctx context.Context, src source) (catalog.Lesson, []agen
 		v.Text, v.Spoiler = in.Variants[v.Name], true
 	}
 	l, runs, err := runVariants(ctx, lib, l, src)
-	if refused := runner.Refusals(err); refused != nil { // a plan has only the built-in database
-		return l, nil, refused
-	}
 	markSavedData(sc, &l, runs)
 	for i := range runs {
 		r := &runs[i]

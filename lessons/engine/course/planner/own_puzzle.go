@@ -49,8 +49,12 @@ func (s *shelf) activities(ctx context.Context, src source) (_ *catalog.Activiti
 	}
 	lib := library.New(sc)
 	lib.PuzzleCache = s.solver.Cache
-	if _, err := lib.Solve(ctx, s.solver.Progress); err != nil {
+	solution, err := lib.Solve(s.databaseFor(ctx, src.name, sc), s.solver.Progress)
+	if err != nil {
 		return nil, "", err
+	}
+	if solution.NotOnServer != nil {
+		s.notice(solution.NotOnServer.Error())
 	}
 	m, err := lib.Activities(ctx, sc.ID)
 	if err == nil {

@@ -14,7 +14,7 @@ func TestBuild_ownFileNamesAllRefusedSQL(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err := buildText(t, "title T\n5 "+file)
-	if err == nil || strings.Contains(err.Error(), "--database") ||
+	if err == nil || !strings.Contains(err.Error(), "--database") ||
 		!strings.Contains(err.Error(), "drop each REFERENCES") || strings.Count(err.Error(), "RETURNING") != 1 {
 		t.Errorf("got %v", err)
 	}

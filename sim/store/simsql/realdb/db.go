@@ -20,6 +20,8 @@ type Config struct {
 	// Isolation is "read-committed", "repeatable-read" or "serializable". Empty means the documented default
 	// of the product, whatever the server is set to.
 	Isolation string
+	// File is needed only by a run that plays a [Tape].
+	File File
 	// After calls do when d of virtual time has passed, unless it is cancelled first.
 	After func(d time.Duration, do func()) (cancel func())
 	// Outside calls f, which waits for the server in real time.
@@ -135,6 +137,11 @@ func (db *DB) askUnlessLocked(st simsql.Statement) simsql.Answer {
 		return a
 	}
 	return <-reply
+}
+
+// rejected returns the refusal of a statement that the server has called wrong.
+func rejected(err error) error {
+	return &simsql.Refusal{Why: "the database answers: " + sqltext.Printable(err.Error())}
 }
 
 func tooSlow() error {

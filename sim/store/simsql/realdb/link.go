@@ -20,8 +20,9 @@ import (
 
 // dialect holds what differs between the servers. In its statements, %s is a name and %d the id of a connection.
 type dialect struct {
-	store  string
-	dialer func(a lock.Address, url string) (dialer, error)
+	store   string
+	product string
+	dialer  func(a lock.Address, url string) (dialer, error)
 
 	introduce               string // marks the connection as an owner's, and selects its user and the server's version
 	grantee                 func(user string) string
@@ -29,6 +30,9 @@ type dialect struct {
 	leftovers               string // selects the scratch databases whose owners are gone
 	create, drop            string
 	kills                   string // selects statements that end the sessions in a database
+	settings                string // selects what the answers to a file's statements can depend on
+	recorders               int    // how many scratch databases record tapes at once
+	untransactional         string // selects the tables whose writes others see at once; empty if CREATE TABLE makes none
 
 	identify string   // selects the id of the connection, and its database
 	wipe     []string // empty a scratch database; @ stands for its name

@@ -20,7 +20,7 @@ import (
 
 // mySQL needs version 8.0, for performance_schema.data_lock_waits.
 var mySQL = dialect{
-	store: "mysql", dialer: mysqlDialer,
+	store: "mysql", product: "MySQL", dialer: mysqlDialer,
 
 	introduce: "SELECT current_user(), version(), @@performance_schema, GET_LOCK('%s', 0)",
 	grantee: func(user string) string {
@@ -34,15 +34,20 @@ var mySQL = dialect{
 	create: "CREATE DATABASE %s CHARACTER SET utf8mb4",
 	drop:   "DROP DATABASE IF EXISTS %s",
 	kills:  "SELECT CONCAT('KILL ', id) FROM information_schema.processlist WHERE db = '%s'",
+	settings: `SHOW VARIABLES WHERE variable_name REGEXP 'collation|time_zone|^(sql_mode|default_storage_engine|optimizer_switch|` +
+		`explicit_defaults_for_timestamp|lower_case_table_names|foreign_key_checks|auto_increment_.*|` +
+		`innodb_(snapshot_isolation|autoinc_lock_mode|rollback_on_timeout|deadlock_detect))$'`,
+	recorders:       1, // named locks belong to the whole server, and a routine can take one unnoticed
+	untransactional: "SELECT 1 FROM information_schema.tables WHERE table_schema = database() AND engine <> 'InnoDB'",
 
 	identify: "SELECT connection_id(), database()",
-	wipe:     []string{"DROP DATABASE @", "CREATE DATABASE @ CHARACTER SET utf8mb4", "USE @"},
+	wipe:     []string{"DROP DATABASE @", "CREATE DATABASE @ CHARACTER SET utf8mb4", "USE @", unpinClock},
 	columns: "SELECT table_name, CONCAT('`', REPLACE(table_name, '`', '``'), '`'), CONCAT('`', REPLACE(column_name, '`', '``'), '`'), " +
 		"column_key = 'PRI' FROM information_schema.columns WHERE table_schema = database() ORDER BY table_name, ordinal_position",
 
 	begin:  "SET SESSION TRANSACTION ISOLATION LEVEL %s",
 	level:  "repeatable read",
-	reset:  []string{"ROLLBACK", "SELECT RELEASE_ALL_LOCKS(), LAST_INSERT_ID(0)"}, // DO would keep FOUND_ROWS()
+	reset:  []string{"ROLLBACK", unpinClock, "SELECT RELEASE_ALL_LOCKS(), LAST_INSERT_ID(0)"}, // DO would keep FOUND_ROWS()
 	cancel: "KILL QUERY %d",
 	// A transaction's thread comes from its table lock, because a row's lock can be listed under another thread that has touched it.
 	waits: func(ctx context.Context, l *link, ids []int64) (map[int64]block, error) {
@@ -63,7 +68,7 @@ var mySQL = dialect{
 // mariaDB names no blockers. Its tables of lock waits are up to 100 ms old, but the engine's status is current.
 var mariaDB = func() dialect {
 	d := mySQL
-	d.grantWaits, d.waits = "GRANT PROCESS ON *.* TO %s", mariaDBWaits
+	d.product, d.grantWaits, d.waits = "MariaDB", "GRANT PROCESS ON *.* TO %s", mariaDBWaits
 	return d
 }()
 

@@ -24,7 +24,7 @@ import (
 
 // postgres uses a database as scratch space, and not a schema, because advisory locks belong to a database.
 var postgres = dialect{
-	store: "postgres", dialer: postgresDialer,
+	store: "postgres", product: "PostgreSQL", dialer: postgresDialer,
 
 	introduce:   "SELECT quote_ident(current_user), version(), set_config('application_name', '%s', false)",
 	grantee:     func(user string) string { return user },
@@ -35,6 +35,10 @@ var postgres = dialect{
 	create: "CREATE DATABASE %s TEMPLATE template0",
 	drop:   "DROP DATABASE IF EXISTS %s", // it stops autovacuum itself; WITH (FORCE) would need the right to do so
 	kills:  "SELECT 'SELECT pg_terminate_backend(' || pid || ')' FROM pg_stat_activity WHERE datname = '%s'",
+	// A scratch database gets the collation of template0.
+	settings: `SELECT name, setting FROM pg_settings WHERE context = 'user' AND name <> 'application_name'
+		UNION SELECT '', to_jsonb(d)::text FROM pg_database d WHERE datname = 'template0' ORDER BY 1`,
+	recorders: 2,
 
 	identify: "SELECT pg_backend_pid(), current_database()",
 	wipe: []string{`DO $$ DECLARE s name; BEGIN

@@ -1,6 +1,6 @@
 // Package realdb is simulator machinery: it runs a scenario's own SQL on a real PostgreSQL or MySQL. It sends
 // each statement when the simulator says so, and returns when the server has answered or reports that the
-// statement waits for a lock.
+// statement waits for a lock. For the many runs of a puzzle, a [Tape] remembers the answers.
 //
 // It works only in scratch databases that it creates, and refuses a statement that names anything outside them.
 // It is no sandbox: SQL that is built at run time has all rights of the URL's user.
@@ -9,8 +9,10 @@ package realdb
 import (
 	"context"
 	"crypto/rand"
+	"crypto/sha256"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -45,6 +47,11 @@ type Server struct {
 	user    string // as GRANT spells it
 	left    []string
 	others  []string // the databases that a statement could name, in lower case
+
+	connected time.Time
+	product   string        // see [Server.Product]
+	settings  string        // see [Server.Settings]
+	recorders chan struct{} // has an element for each [recorder] that is open
 
 	creating sync.Mutex // held while a database is created, and while all are dropped
 	admin    *link      // in no scratch database
@@ -110,6 +117,13 @@ func (s *Server) start(ctx context.Context) (err error) {
 	if strings.Contains(fmt.Sprint(about[0][1]), "MariaDB") {
 		s.dialect = &mariaDB
 	}
+	s.product = strings.TrimSpace(s.dialect.product + " " + versionNumber.FindString(fmt.Sprint(about[0][1])))
+	s.connected, s.recorders = time.Now(), make(chan struct{}, s.dialect.recorders)
+	settings, err := s.admin.run(ctx, s.dialect.settings)
+	if err != nil {
+		return s.fail(ctx, err)
+	}
+	s.settings = fmt.Sprintf("%.16x", sha256.Sum256(fmt.Append(nil, about[0][1], settings)))
 	if s.dialect == &mySQL && about[0][2] != int64(1) {
 		return fmt.Errorf("%w must run with performance_schema=ON, which shows who waits", ErrServer)
 	}
@@ -144,6 +158,15 @@ func (s *Server) start(ctx context.Context) (err error) {
 
 // Store returns "postgres" or "mysql".
 func (s *Server) Store() string { return s.dialect.store }
+
+var versionNumber = regexp.MustCompile(`\d+(\.\d+)+`)
+
+// Product returns the server's product and version, such as "PostgreSQL 17.2". It has nothing of the URL.
+func (s *Server) Product() string { return s.product }
+
+// Settings returns a digest of the server's version, and of the settings on which its answers can depend, such as the
+// collation and the time zone.
+func (s *Server) Settings() string { return s.settings }
 
 // Leftovers names the scratch databases that killed processes have left, and how to drop them. It is
 // empty if there are none.
@@ -234,17 +257,4 @@ func (s *Server) drop(ctx context.Context, l *link, name string) error {
 	}
 	_, err = l.run(ctx, fmt.Sprintf(s.dialect.drop, name))
 	return err
-}
-
-type serverKey struct{}
-
-// With returns a context in which scenarios run their own SQL on s.
-func With(ctx context.Context, s *Server) context.Context {
-	return context.WithValue(ctx, serverKey{}, s)
-}
-
-// From returns the server of a context, or nil.
-func From(ctx context.Context) *Server {
-	s, _ := ctx.Value(serverKey{}).(*Server)
-	return s
 }

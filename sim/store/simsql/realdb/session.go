@@ -148,7 +148,7 @@ func (s *session) finish() {
 	}
 	switch {
 	case db.file.isMistake(r.statement.Text, a.Err):
-		a.Err = &simsql.Refusal{Why: "the database answers: " + sqltext.Printable(a.Err.Error())}
+		a.Err = rejected(a.Err)
 	case len(a.Rows) > sqltext.MaxRows:
 		a.Err = &simsql.Refusal{Why: simsql.TooManyRows("the answer")}
 	case a.Err != nil && state(a.Err) == "" && !db.ok(a.Err):

@@ -38,6 +38,9 @@ func (db *DB) Dump(client func(simsql.Session) string) string {
 	return d.text.String()
 }
 
+// RepeatsQueries implements [simsql.Repeater].
+func (*DB) RepeatsQueries() {}
+
 type dump struct {
 	text   strings.Builder
 	client func(simsql.Session) string

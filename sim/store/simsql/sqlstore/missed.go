@@ -23,7 +23,7 @@ func (n *Node) noteMissed(e *trace.Event, c *conn, op trace.Op, s simsql.Stateme
 	if takesLocks || strings.Contains(outline, "SKIP LOCKED") {
 		return
 	}
-	n.watch(e, c, s)
+	n.watch(e, s)
 	result := e.Answer()
 	if latest, known := c.session.(simsql.Rereader).Reread(s); known && !sameRows(latest, a) {
 		result.Latest = rowsText(latest)

@@ -18,9 +18,9 @@ type watchedQuery struct {
 	committed simsql.Answer // what the committed data give
 }
 
-// watch remembers the query that e executes. Only the built-in database repeats queries after a commit.
-func (n *Node) watch(e *trace.Event, c *conn, s simsql.Statement) {
-	if _, builtIn := c.session.(simsql.Transparent); !builtIn {
+// watch remembers the query that e executes. A real server repeats queries only on a tape.
+func (n *Node) watch(e *trace.Event, s simsql.Statement) {
+	if _, repeats := n.engine.(simsql.Repeater); !repeats {
 		return
 	}
 	if a := n.engine.(simsql.Database).Query(s); a.Err == nil {

@@ -179,8 +179,8 @@ func (n *Node) readOwn(db simsql.Database) error {
 	return nil
 }
 
-// Dump returns a text that is equal for two states of the built-in database only if they answer all further
-// statements alike. It is empty for a real database.
+// Dump returns a text that is equal for two states of the database only if they answer all further
+// statements alike. It is empty for a real database, unless that is played from a tape.
 func (n *Node) Dump() string {
 	db, ok := n.engine.(interface {
 		Dump(client func(simsql.Session) string) string

@@ -1,0 +1,54 @@
+package schedule
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
+)
+
+// withoutPlace returns the first reason for the error of a run, without its place in a file that no author has written.
+func withoutPlace(err error) error {
+	if refused, ok := errors.AsType[*simsql.Refusal](err); ok {
+		return refused
+	}
+	if mistakes, ok := errors.AsType[script.Errors](err); ok {
+		return errors.New(mistakes[0].Msg)
+	}
+	return err
+}
+
+// cannotRun words an error of a board's runs as a refusal, unless it is one of the context or of the server.
+func cannotRun(ctx context.Context, sc *script.Scenario, b *Board, err error) error {
+	switch {
+	case ctx.Err() != nil:
+		return context.Cause(ctx)
+	case errors.Is(err, realdb.ErrServer):
+		return err
+	}
+	advice := "its steps must run in any order"
+	if b.tape != nil {
+		advice += ", and give the same results each time"
+	}
+	switch {
+	case errors.Is(err, errTooLarge):
+		advice = `leave out steps that the race does not need, or choose fewer moves, such as "puzzle moves: order"`
+		if kind, _, isPlain := strings.Cut(b.params["kind"], "/plain"); isPlain {
+			advice += fmt.Sprintf("; or use the production lock for %s, whose acquire is one step", kind)
+		}
+	case errors.Is(err, errTooLong):
+		advice = shortenIt
+	}
+	pos := sc.Variant(b.Variant).Name.Pos
+	errs := script.Errors{{File: sc.File, Pos: pos, Msg: fmt.Sprintf("variant %s cannot be a puzzle (%v): %s", b.Variant, err, advice)}}
+	if refused, ok := errors.AsType[*simsql.Refusal](err); ok && refused.Inexact {
+		store, _ := sc.SQLStoreOf(b.Variant, b.params) // the board has run
+		return append(script.Errors{{File: sc.File, Pos: pos, Msg: runner.ServerOffer(store)}}, errs...)
+	}
+	return errs
+}

@@ -1,0 +1,64 @@
+package schedule
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
+)
+
+// Context returns a context for running the scenario of one of the board's games. That run then uses the database on
+// which the board was searched, and gets the answers that the board shows.
+func (b *Board) Context(ctx context.Context) context.Context { return realdb.WithTape(ctx, b.tape) }
+
+var textServer = i18n.New(
+	"The SQL ran on %s, with only these few rows, and with a clock that stood still. Another version or larger tables can lock differently.",
+	"SQL 是在 %s 上执行的，表里只有这几行数据，服务器的时钟也没有走。换一个版本，或者表更大，加锁行为可能不同。")
+
+// onEitherDatabase solves a file on the real database of ctx. It uses the built-in one if ctx has none, or if only
+// that can run the puzzle.
+func (s solving) onEitherDatabase(ctx context.Context) (*Solution, error) {
+	server := realdb.From(ctx)
+	if server == nil {
+		return s.solve(ctx)
+	}
+	onServer := s
+	onServer.tape = realdb.NewTape(server)
+	solution, refused := onServer.solve(ctx)
+	if refused == nil {
+		solution.Server = textServer.With(server.Product())
+		solution.LeftOut = i18n.Join(i18n.New(" ", ""), solution.Server, solution.LeftOut)
+		return solution, nil
+	}
+	if ctx.Err() != nil || errors.Is(refused, realdb.ErrServer) {
+		return nil, refused
+	}
+	solution, err := s.solve(ctx)
+	if err != nil || slices.ContainsFunc(solution.Variants, func(v SolvedVariant) bool { return onServer.contradicts(ctx, v) }) {
+		return nil, refused
+	}
+	if mistakes, ok := errors.AsType[script.Errors](refused); ok {
+		refused = mistakes[0]
+	}
+	solution.NotOnServer = fmt.Errorf("the puzzle ran on the built-in database, because it cannot run on %s: %w", server.Product(), refused)
+	return solution, nil
+}
+
+// contradicts reports whether the server breaks a variant that holds on the built-in database, as far as it can run it.
+// A server that has failed counts as one that does.
+func (s solving) contradicts(ctx context.Context, builtIn SolvedVariant) bool {
+	if builtIn.Win != "" {
+		return false
+	}
+	v, _, err := s.asWritten(ctx, builtIn.with(""))
+	var found verdict
+	if err == nil {
+		s.quick = true
+		found, err = s.judge(ctx, v)
+	}
+	return v.BreaksAsWritten || found.broken || ctx.Err() != nil || errors.Is(err, realdb.ErrServer)
+}

@@ -1,0 +1,175 @@
+package schedule
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
+)
+
+// jobs is a file whose variant "fix" has some steps. The built-in database refuses its foreign key.
+func jobs(store, fix string) string {
+	return `store ` + store + `
+sql CREATE TABLE jobs (id INT PRIMARY KEY, taken INT, token VARCHAR(40), changed TIMESTAMP(6) NULL)
+sql CREATE TABLE runs (job INT, FOREIGN KEY (job) REFERENCES jobs (id))
+sql INSERT INTO jobs VALUES (1, 0, NULL, NULL)
+rule once <= 1: SELECT count(*) FROM runs
+variant bug
+variant fix
+client W[2] every 1s when variant=bug: n = SELECT count(*) FROM runs; if n = 0 INSERT INTO runs VALUES (1)
+client W[2] every 1s when variant=fix: ` + fix + `
+puzzle goal once
+puzzle moves: order
+`
+}
+
+const claim = "n = UPDATE jobs SET taken = 1 WHERE taken = 0; if n = 1 INSERT INTO runs VALUES (1)"
+
+func TestOnServer_postgres(t *testing.T) {
+	pg := realserver.Postgres(t, "fsync=off")
+	ctx, server := connect(t, pg.DSN())
+	testVerdictsOn(ctx, t, "postgres", "gen_random_uuid()", "now()", "random()")
+	t.Run("falls back", func(t *testing.T) { testFallBack(ctx, t) })
+	t.Run("cache", func(t *testing.T) { testCacheOn(ctx, t, pg.DSN()) })
+	t.Run("keeps the server", func(t *testing.T) {
+		s, err := Solver{}.Solve(ctx, parse(t, jobs("postgres", claim)))
+		if err != nil || !strings.Contains(s.LeftOut.En, "ran on "+server.Product()) || !strings.HasPrefix(server.Product(), "PostgreSQL 1") {
+			t.Fatal(s, err)
+		}
+		if _, err := s.Variants[0].Board.Win(t.Context(), "baba"); err != nil {
+			t.Errorf("in a context without the server: %v", err)
+		}
+	})
+	t.Run("dead server", func(t *testing.T) {
+		dying, err := realdb.Connect(t.Context(), pg.DSN())
+		if err != nil {
+			t.Fatal(err)
+		}
+		solver := Solver{Progress: func(string, int) { _ = dying.Close() }}
+		// The built-in database can run this file, but must not stand in for a server that has failed.
+		if _, err := solver.Solve(realdb.With(t.Context(), dying), parse(t, coupon)); !errors.Is(err, realdb.ErrServer) {
+			t.Errorf("got %v", err)
+		}
+	})
+}
+
+func TestOnServer_mySQL(t *testing.T) {
+	ctx, _ := connect(t, realserver.MySQL(t).URL())
+	testVerdictsOn(ctx, t, "mysql", "UUID()", "NOW(6)", "RAND()")
+}
+
+func TestOnServer_mariaDB(t *testing.T) {
+	ctx, _ := connect(t, realserver.MariaDB(t).URL())
+	testVerdictsOn(ctx, t, "mysql", "UUID()", "NOW(6)", "RAND()")
+}
+
+// testVerdictsOn takes the server's functions for a UUID, the time and a random number.
+func testVerdictsOn(ctx context.Context, t *testing.T, store, uuid, now, random string) {
+	const run = "; if n = 1 INSERT INTO runs VALUES (1)"
+	stamp := "UPDATE jobs SET changed = " + now + "; "
+	for name, c := range map[string]struct{ fix, want string }{
+		"claim":       {claim, "fix holds"},
+		"stored time": {"n = UPDATE jobs SET changed = " + now + " WHERE changed IS NULL" + run, "fix holds"},
+		"token sent back": { // only the real value finds the row
+			"UPDATE jobs SET token = " + uuid + "; mine = SELECT token FROM jobs; n = SELECT count(*) FROM jobs WHERE token = $mine" + run,
+			"fix breaks",
+		},
+		"lease": {
+			"n = UPDATE jobs SET changed = " + now + " + INTERVAL '10' SECOND WHERE changed IS NULL OR changed < " + now + run,
+			"could wrongly seem to keep once, because it compares times",
+		},
+		"stored times compared": {
+			stamp + "SELECT count(*) FROM jobs a, jobs b WHERE a.changed > b.changed + INTERVAL '1' SECOND; " + claim, "compares times",
+		},
+		"read time compared": {stamp + "at = SELECT changed FROM jobs; SELECT 1 WHERE '2001-01-01' < $at; " + claim, "compares times"},
+		"random number":      {"SELECT 1 FROM jobs WHERE " + random + " < 0; " + claim, "gives another result each time"},
+		"unrepeatable":       {"UPDATE jobs SET token = md5(CONCAT(" + uuid + ")); " + claim, "do not always give the same result: the tables differ"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s, err := Solver{}.Solve(ctx, parse(t, jobs(store, c.fix)))
+			got := fmt.Sprint(err)
+			if err == nil {
+				got = map[bool]string{true: "fix holds", false: "fix breaks"}[s.Variants[1].Win == ""]
+				if s.Variants[0].Win != "abab" || s.NotOnServer != nil {
+					t.Errorf("the bug falls to %q; %v", s.Variants[0].Win, s.NotOnServer)
+				}
+			}
+			if !strings.Contains(got, c.want) {
+				t.Errorf("got %s, want %s", got, c.want)
+			}
+		})
+	}
+}
+
+// A server does not say which rows a statement locks, so it cannot show that these two never deadlock.
+func testFallBack(ctx context.Context, t *testing.T) {
+	const text = `store postgres
+sql CREATE TABLE t (id INT PRIMARY KEY, n INT)
+sql INSERT INTO t VALUES (1, 0), (2, 0), (3, 0), (4, 0)
+variant bug
+variant apart
+client A when variant=bug: BEGIN; UPDATE t SET n = 1 WHERE id = 1; UPDATE t SET n = 1 WHERE id = 2; COMMIT
+client B when variant=bug: at 1s BEGIN; UPDATE t SET n = 2 WHERE id = 2; UPDATE t SET n = 2 WHERE id = 1; COMMIT
+client A when variant=apart: UPDATE t SET n = 1 WHERE id IN (1, 2)
+client B when variant=apart: UPDATE t SET n = 2 WHERE id IN (3, 4)
+puzzle goal no-conflict-error
+puzzle moves: order
+`
+	s, err := Solver{}.Solve(ctx, parse(t, text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if why := fmt.Sprint(s.NotOnServer); !strings.Contains(why, "ran on the built-in database") || !strings.Contains(why, "one by one") ||
+		!s.Server.IsZero() || s.Variants[1].Win != "" {
+		t.Errorf("%q, on %q: %s", wins(s), s.Server.En, why)
+	}
+
+	// What holds on the built-in database does not count against a win on the server.
+	onServer := solving{sc: parse(t, text), tape: realdb.NewTape(realdb.From(ctx))}
+	if !onServer.contradicts(ctx, SolvedVariant{Board: s.Variants[0].Board}) {
+		t.Error("the server's win is ignored")
+	}
+}
+
+func testCacheOn(ctx context.Context, t *testing.T, url string) {
+	searched := false
+	solver := Solver{Cache: t.TempDir(), Progress: func(string, int) { searched = true }}
+	text := strings.Replace(jobs("postgres", claim), ", FOREIGN KEY (job) REFERENCES jobs (id)", "", 1)
+	inTokyo, _ := connect(t, url+"&timezone=Asia/Tokyo")
+	again, _ := connect(t, url)
+	var got []bool
+	for _, ctx := range []context.Context{ctx, again, t.Context(), again, inTokyo} {
+		searched = false
+		if _, err := solver.Solve(ctx, parse(t, text)); err != nil {
+			t.Fatal(err)
+		}
+		got = append(got, searched)
+	}
+	if want := []bool{true, false, true, false, true}; !slices.Equal(got, want) {
+		t.Errorf("the searches are %v, want %v", got, want)
+	}
+}
+
+func TestSolve_offersAServerFirst(t *testing.T) {
+	for name, text := range map[string]string{
+		"before the run": jobs("postgres", claim),
+		"in some order": `store postgres
+sql CREATE TABLE t (n INT)
+rule once <= 1: SELECT count(*) FROM t WHERE n = 9
+client W[2] every 1s: INSERT INTO t VALUES ($i); x = SELECT n FROM t; DELETE FROM t
+puzzle goal once
+puzzle moves: order`,
+	} {
+		_, err := Solver{}.Solve(t.Context(), parse(t, text))
+		lines, _ := errors.AsType[script.Errors](err)
+		if len(lines) != 2 || !strings.Contains(lines[0].Msg, "--database postgres://") {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}

@@ -1,0 +1,141 @@
+package realdb
+
+import (
+	"database/sql/driver"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
+)
+
+// masked stands for a time or a UUID that differs from run to run. A client can keep it in a variable, and send it back.
+type masked struct {
+	isTime bool
+	// session has read it as the number-th such value, counted from 1. Both are 0 if no variable can get it.
+	session, number int
+}
+
+// String returns the placeholder that boards and pictures show.
+func (m masked) String() string {
+	if m.isTime {
+		return "‹time›"
+	}
+	return "‹uuid›"
+}
+
+func isMaskedTime(v driver.Value) bool {
+	m, isMasked := v.(masked)
+	return isMasked && m.isTime
+}
+
+// masks translates between the values of one scratch database and those on a tape.
+type masks struct {
+	needed bool             // the file calls a function whose results differ from run to run
+	text   string           // of the file, in lower case
+	read   map[int][]string // the real values that each session has read
+}
+
+var (
+	dollarQuotes = regexp.MustCompile(`\$(?:[A-Za-z_]\w*)?\$`)
+	chance       = regexp.MustCompile(`\b(RAND|RANDOM\w*) \(|\bTABLESAMPLE\b`)
+	// timeValue captures the date, and the fraction of a second without its last zeros.
+	timeValue = regexp.MustCompile(`^(\d{4}-\d\d-\d\d) \d\d:\d\d:\d\d(?:\.(\d*?)0*)?(?:[-+][\d:]+)?$`)
+	uuidValue = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
+)
+
+// withBodies returns a statement without PostgreSQL's $$, so that the body of a routine is part of its tokens.
+func withBodies(statement string) string { return dollarQuotes.ReplaceAllString(statement, " ") }
+
+// refuseChance refuses a file that draws random numbers. A rare draw could break a rule although all runs repeat.
+func refuseChance(f File) error {
+	for _, st := range f.all() {
+		if name := chance.FindString(sqltext.Outline(withBodies(st.Text))); name != "" {
+			name = strings.ToLower(strings.Replace(name, " (", "()", 1))
+			return simsql.Locate(st, &simsql.Refusal{Why: name + " gives another result each time: write a fixed value, or $i"})
+		}
+	}
+	return nil
+}
+
+func newMasks(f File) masks {
+	isVolatile := func(st simsql.Statement) bool { return volatile.MatchString(sqltext.Outline(withBodies(st.Text))) }
+	return masks{needed: slices.ContainsFunc(f.all(), isVolatile), text: strings.ToLower(f.key()), read: map[int][]string{}}
+}
+
+// hideValue returns a mask in place of a time or a UUID that the file does not spell.
+func (m masks) hideValue(v driver.Value) driver.Value {
+	text, isText := v.(string)
+	if !m.needed || !isText {
+		return v
+	}
+	if t := timeValue.FindStringSubmatch(text); t != nil && !(strings.Contains(m.text, t[1]) && m.spellsFraction(t[2])) {
+		return masked{isTime: true}
+	}
+	if uuidValue.MatchString(text) && !strings.Contains(m.text, text) {
+		return masked{}
+	}
+	return v
+}
+
+func (m masks) spellsFraction(digits string) bool {
+	return digits == "" || strings.Contains(m.text, "."+digits)
+}
+
+func (m masks) hideRow(row []driver.Value) []driver.Value { return slicex.Map(row, m.hideValue) }
+
+func (m masks) hide(a simsql.Answer) simsql.Answer {
+	a.Rows = slicex.Map(a.Rows, m.hideRow)
+	return a
+}
+
+// forSession is like [masks.hide], but numbers the masks of the first row, which can reach the client's variables.
+// Each session has its own numbers, so that they do not depend on the order of two sessions' reads.
+func (m masks) forSession(session int, real simsql.Answer) simsql.Answer {
+	a := m.hide(real)
+	if len(a.Rows) == 0 {
+		return a
+	}
+	for i, v := range a.Rows[0] {
+		mask, isMasked := v.(masked)
+		if !isMasked {
+			continue
+		}
+		text := real.Rows[0][i].(string)
+		if !slices.Contains(m.read[session], text) {
+			m.read[session] = append(m.read[session], text)
+		}
+		mask.session, mask.number = session, slices.Index(m.read[session], text)+1
+		a.Rows[0][i] = mask
+	}
+	return a
+}
+
+// restore returns a statement with this database's values in place of the masks among its arguments.
+func (m masks) restore(st simsql.Statement) simsql.Statement {
+	st.Args = slicex.Map(st.Args, func(v driver.Value) driver.Value {
+		if mask, isMasked := v.(masked); isMasked {
+			return m.read[mask.session][mask.number-1]
+		}
+		return v
+	})
+	return st
+}
+
+// aboutLastStatement matches a statement whose answer a SET before it would change.
+var aboutLastStatement = regexp.MustCompile(`\b(ROW_COUNT|FOUND_ROWS) \(|^SHOW (WARNINGS|ERRORS)\b`)
+
+// pinClock sets MySQL's NOW() on a connection, before a statement with some outline. It gives all runs the same second,
+// and each input a later microsecond. Otherwise a second could end within one run only, and an UPDATE would change a
+// row that it leaves alone in another run.
+func (r *recorder) pinClock(l *link, outline string) {
+	if r.masks.needed && r.db.dialect.store == "mysql" && !aboutLastStatement.MatchString(outline) {
+		r.db.run(l, fmt.Sprintf("SET timestamp = %d.%06d", r.db.server.connected.Unix(), r.applied))
+	}
+}
+
+// unpinClock undoes [recorder.pinClock], for the next run that uses the connection.
+const unpinClock = "SET timestamp = DEFAULT"
