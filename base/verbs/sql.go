@@ -2,7 +2,6 @@ package verbs
 
 import (
 	"regexp"
-
 	"strings"
 )
 
@@ -22,6 +21,15 @@ var (
 		statement("CREATE", "", 0), statement("ALTER", "", 0), statement("DROP", "", 0), statement("TRUNCATE", "", 0),
 	}
 )
+
+// The operators of the conditions that test a variable for NULL. They have no right side.
+const (
+	IsNull    = "IS NULL"
+	IsNotNull = "IS NOT NULL"
+)
+
+// TestsNull reports whether the operator of a condition is [IsNull] or [IsNotNull].
+func TestsNull(op string) bool { return op == IsNull || op == IsNotNull }
 
 func statement(word, second string, traits Trait) *Verb {
 	return add(Verb{

@@ -18,6 +18,8 @@ type Safeguard struct {
 	// Learned is the return that has set the variable of that condition. Without a setback, it is the first one from
 	// the wait on whose value differs from the other client's.
 	Learned *trace.Event
+	// Variable is that variable, with the value that Learned has given it.
+	Variable trace.Variable
 }
 
 // SafeguardOf returns the safeguard of a run with two clients. It is zero if the run shows none.
@@ -39,19 +41,42 @@ func SafeguardOf(t *trace.Trace) (s Safeguard) {
 	case fails(last):
 		s.Failure = last
 	case stops(last):
-		s.Stop, s.Learned = last, lastSet(t, s.Client, last.Tested.Name, last.Step)
+		s.Stop = last
+		s.learn(t, *last.Tested, last.Step)
 	case skipsStatement(last):
-		s.Skip, s.Learned = last, lastSet(t, s.Client, last.SkippedBy().Name, last.Step)
+		s.Skip = last
+		s.learn(t, *last.SkippedBy(), last.Step)
 	default:
-		s.Learned = Next(t, last.Step, func(e *trace.Event) bool {
-			if e.Actor != s.Client || e.Kept == nil {
-				return false
-			}
-			theirs := lastSet(t, s.Other, e.Kept.Name, e.Step)
-			return theirs != nil && theirs.Kept.Value != e.Kept.Value
-		})
+		s.learnDifference(t, last.Step)
 	}
 	return s
+}
+
+// learn finds the return that has set the variable of a condition. A variable can also be NULL because its step was
+// skipped, and then there is none. If it is NULL because its statement has failed, that failure is the setback.
+func (s *Safeguard) learn(t *trace.Trace, tested trace.Variable, step int) {
+	switch e := lastSet(t, s.Client, tested.Name, step); {
+	case e == nil || e.KeptValue(tested.Name) != tested.Value:
+	case tested.Value == trace.Null && fails(e):
+		s.Failure, s.Stop, s.Skip = e, nil, nil
+	default:
+		s.Learned, s.Variable = e, tested
+	}
+}
+
+// learnDifference finds the first variable after a step in which the client keeps another value than the other one.
+func (s *Safeguard) learnDifference(t *trace.Trace, step int) {
+	for e := range Between(t, step+1, t.Len()) {
+		if e.Actor != s.Client {
+			continue
+		}
+		for _, v := range e.AllKept() {
+			if theirs := lastSet(t, s.Other, v.Name, e.Step); theirs != nil && theirs.KeptValue(v.Name) != v.Value {
+				s.Learned, s.Variable = e, v
+				return
+			}
+		}
+	}
 }
 
 func isCall(e *trace.Event) bool { return e.Kind == trace.KindCall }
@@ -68,7 +93,7 @@ func skipsStatement(e *trace.Event) bool {
 
 // lastSet returns the return that has last set a client's variable.
 func lastSet(t *trace.Trace, client, variable string, step int) *trace.Event {
-	return LastOf(t, client, step, func(e *trace.Event) bool { return e.Kept != nil && e.Kept.Name == variable })
+	return LastOf(t, client, step, func(e *trace.Event) bool { return e.KeptValue(variable) != "" })
 }
 
 // otherCaller returns the last client to begin a step before an event about another one, or "".

@@ -204,7 +204,7 @@ func TestRun_nullVariable(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), "$v is NULL") || strings.Contains(err.Error(), "primary key") {
 			t.Errorf("%s: got %v", store, err)
 		}
-		if _, err := (Settings{Scenario: parse(t, text+"if v > 0 "+step)}).Run(t.Context()); err != nil {
+		if _, err := (Settings{Scenario: parse(t, text+"if v IS NOT NULL "+step)}).Run(t.Context()); err != nil {
 			t.Errorf("%s, as advised: %v", store, err)
 		}
 	}

@@ -116,24 +116,33 @@ func (r *Result) Defaults() (out []Default) {
 }
 
 // nullGuard returns the first step that is skipped because a variable is NULL, where the file hardly means that:
-// the variable's statement has failed, or the file compares it with "!=". It returns nil if there is none.
+// the variable's statement has failed, or the file compares it with "!=". A variable that the file tests with IS NULL
+// does not count. It returns nil if there is no such step.
 func (r *Result) nullGuard() *trace.Event {
 	if r.Settings.Scenario == nil { // a recorded run
 		return nil
 	}
-	suspect := map[string]bool{} // by variable
+	suspect, tested := map[string]bool{}, map[string]bool{} // by variable
 	for _, c := range r.Settings.Scenario.Clients {
 		for _, s := range c.Steps {
-			if s.If != nil && s.If.Op == "!=" {
+			switch {
+			case s.If == nil:
+			case s.If.TestsNull():
+				tested[s.If.Variable.Text] = true
+			case s.If.Op == "!=":
 				suspect[s.If.Variable.Text] = true
 			}
 		}
 	}
 	for i := 1; i <= r.Trace.Len(); i++ {
-		switch e := r.Trace.Event(i); {
-		case e.Kept != nil && e.Outcome != trace.OutcomeOK:
-			suspect[e.Kept.Name] = true
-		case e.Fact.ID() == "skipped-null" && suspect[e.Fact.Args()[1].String()]:
+		e := r.Trace.Event(i)
+		for _, v := range e.AllKept() {
+			suspect[v.Name] = suspect[v.Name] || e.Outcome != trace.OutcomeOK
+		}
+		if e.Fact.ID() != "skipped-null" {
+			continue
+		}
+		if name := e.Fact.Args()[1].String(); suspect[name] && !tested[name] {
 			return e
 		}
 	}

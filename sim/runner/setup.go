@@ -42,7 +42,7 @@ func (p *plan) testbedSetup() testbed.Setup {
 func (p *plan) resolve(s script.Step) testbed.Step {
 	out := testbed.Step{
 		Verb: testbed.FindVerb(s.Verb.Text), Options: map[string]string{}, After: p.optional(s.After),
-		Flags: texts(s.Flags), Label: s.Label, Into: s.Into.Text, Line: s.Verb.Pos.Line, Col: s.Verb.Pos.Col,
+		Flags: texts(s.Flags), Label: s.Label, Into: texts(s.Into), Line: s.Verb.Pos.Line, Col: s.Verb.Pos.Col,
 	}
 	if s.At != nil {
 		out.At = new(p.duration(*s.At))

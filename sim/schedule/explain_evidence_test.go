@@ -136,11 +136,11 @@ func (x evidence) setting(client, assignment string) *trace.Event {
 	name, value, _ := strings.Cut(assignment, " = ")
 	found := &trace.Event{}
 	for _, e := range x.steps(client, trace.KindReturn, "") {
-		if e.Kept != nil && e.Kept.Name == name {
+		if e.KeptValue(name) != "" {
 			found = e
 		}
 	}
-	if found.Kept == nil || found.Kept.Value != value {
+	if found.KeptValue(name) != value {
 		return &trace.Event{}
 	}
 	return found

@@ -113,8 +113,13 @@ client W[2]: `
 		"acquire; n = SELECT n FROM t; if n = 0 UPDATE t SET n = 1; release": "B waited for A at 'acquire'. " +
 			"B got 'n = 1', so it skipped its 'UPDATE'.",
 		"n = UPDATE t SET n = 1 WHERE n = 0; if n = 0 stop": "B changed 0 rows with its 'UPDATE', so it stopped.",
-		"INSERT INTO t VALUES (2, 0)":                       "B's 'INSERT' failed with 'duplicate'.",
-		"UPDATE t SET n = n + 1":                            "",
+		"BEGIN; id, n = SELECT id, n FROM t FOR UPDATE; UPDATE t SET n = $n + 1; COMMIT": "B waited for A at " +
+			"'SELECT id, n FROM t FOR UPDATE'. B got 'n = 1'.",
+		"acquire; id, n = SELECT id, n FROM t WHERE n = 0; if n IS NULL stop; UPDATE t SET n = 1; release": "B waited " +
+			"for A at 'acquire'. B got 'n = NULL', so it stopped.",
+		"n = INSERT INTO t VALUES (2, 0) or-continue; if n IS NULL stop": "B's 'INSERT' failed with 'duplicate'.",
+		"INSERT INTO t VALUES (2, 0)":                                    "B's 'INSERT' failed with 'duplicate'.",
+		"UPDATE t SET n = n + 1":                                         "",
 	} {
 		got := checkSafeguard(t, boardsOf(t, parse(t, "own.scn", file+steps))[0])
 		if strings.ReplaceAll(got, "`", "'") != want {

@@ -102,8 +102,8 @@ func (h *history) add(p *position, e *trace.Event, d doing) {
 				h.told[i] = fmt.Append(h.told[i], b.Token, ";")
 			}
 		}
-		if e.Kept != nil {
-			h.told[i] = append(h.told[i], e.Kept.Value+";"...)
+		for _, v := range e.AllKept() {
+			h.told[i] = append(h.told[i], v.Value+";"...)
 		}
 	case e.Kind == trace.KindCall && callsLock(d.Step) && h.lost[i]: // the call's result can say so
 		h.step[i] = append(h.step[i], "lost;"...)

@@ -5,11 +5,15 @@ import (
 	"testing"
 )
 
-// The only win passes a position that differs from a harmless one in nothing but a fraction.
-func TestSolve_decimals(t *testing.T) {
+// The only win passes a position that differs from a harmless one in nothing but a fraction, or a second variable.
+func TestSolve_smallDifferences(t *testing.T) {
 	for name, clients := range map[string]string{
 		"in a variable": `client A: UPDATE t SET m = 0.25; UPDATE t SET m = 0.5
 client B: x = SELECT m FROM t; UPDATE t SET bad = 1 WHERE m > $x`,
+		"in a second variable": `client A: UPDATE t SET m = 1; UPDATE t SET m = 0.5
+client B: id, x = SELECT id, m FROM t; UPDATE t SET bad = 1 WHERE m < $x`,
+		"in a NULL": `client A: UPDATE t SET m = NULL; UPDATE t SET m = 0.5
+client B: id, x = SELECT id, m FROM t; if x IS NULL UPDATE t SET bad = 1 WHERE m = 0.5`,
 		"in a row": `client A: UPDATE t SET m = 0.25
 client B: UPDATE t SET m = 0.5; UPDATE t SET bad = 1 WHERE m = 0.25`,
 	} {

@@ -93,15 +93,15 @@ func (o ownWords) saidFor(texts ...string) (said string) {
 // names returns the texts by which a "puzzle say" line can name a step.
 func names(st *script.Step) []string {
 	bare := *st
-	bare.Into = script.Word{}
+	bare.Into = nil
 	return []string{written(st), written(&bare)}
 }
 
-// said is like [ownWords.saidFor], but keeps the variable of a step.
+// said is like [ownWords.saidFor], but keeps the variables of a step.
 func (o ownWords) said(st *script.Step, texts ...string) string {
 	said := o.saidFor(texts...)
-	if said != "" && st.Into.Text != "" {
-		return st.Into.Text + " = " + said
+	if said != "" && len(st.Into) > 0 {
+		return st.Variables() + " = " + said
 	}
 	return said
 }
@@ -122,8 +122,8 @@ func (o ownWords) request(message *network.Request, d doing) (saying, error) {
 		text, reply = ahead, nil
 	case callsLock(d.Step) && !takesLock(*d.Step): // the gaps between its requests matter
 		ahead = sent
-	case d.IsSQL() && d.Into.Text != "":
-		text = d.Into.Text + " = " + sent
+	case d.IsSQL() && len(d.Into) > 0:
+		text = d.Variables() + " = " + sent
 	}
 	said := o.said(d.Step, candidates...)
 	r := row{Row: puzzle.Row{Text: i18n.Same(cmp.Or(said, text))}, Ahead: i18n.Same(cmp.Or(said, ahead))}

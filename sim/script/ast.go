@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/base/verbs"
 )
 
 // Pos is a position in a scenario file; both count from 1, Col in bytes.
@@ -157,7 +158,7 @@ type Step struct {
 	// one is set.
 	At, After *Value
 	If        *Condition // nil for a step without one
-	Into      Word       // the variable that keeps the result: n = read stock; empty for none
+	Into      []Word     // the variables that keep the result: n = read stock; only a statement can have several
 	Verb      Word
 	Args      []Value   // positional arguments: work 400ms
 	Opts      []Setting // named arguments: acquire ttl=5s
@@ -165,15 +166,18 @@ type Step struct {
 	Label     string    // the name of a piece of work, without its quotes: work 2s "charge the card"
 }
 
-// Condition is "if VARIABLE OP VALUE" before a step.
+// Condition is "if VARIABLE OP VALUE" or "if VARIABLE IS [NOT] NULL" before a step.
 type Condition struct {
 	Variable Word
-	Op       string // =, !=, <, <=, >, >=
-	Value    Value  // a number, a text in single quotes, a $parameter or a $variable
+	Op       string // =, !=, <, <=, >, >=, [verbs.IsNull] or [verbs.IsNotNull]
+	Value    Value  // a number, a text in single quotes, a $parameter or a $variable; empty in a test for NULL
 	// BeforeDelay means that "if" is written before the step's "at" or "after", which then applies only if
 	// the condition is true.
 	BeforeDelay bool
 }
+
+// TestsNull reports whether the condition is IS NULL or IS NOT NULL.
+func (c Condition) TestsNull() bool { return verbs.TestsNull(c.Op) }
 
 // Option returns the value of a named argument, and whether the step has it.
 func (st Step) Option(name string) (Value, bool) {

@@ -12,6 +12,7 @@ import (
 // deciding extends base with every form of variables, conditions, labels and marks after a step.
 const deciding = `client C: got = try; if got = 0 stop;  # a "comment"
     v = read stock; if v >= $n after 1s exit; at 2s if v != $got v = write stock=$v;
+    if v IS NULL stop; if got IS NOT NULL after 1s exit;
     work 1s "a; b # c: $v，＄ “d”" fail; release
 mark done after C.write
 mark freed after B.try#2 when variant=two
@@ -35,6 +36,23 @@ func TestParse_decisionsAsPeopleTypeThem(t *testing.T) {
 		clients := mustParse(t, base+"client C: "+steps).Clients
 		var got []string
 		for _, st := range clients[len(clients)-1].Steps {
+			got = append(got, st.String())
+		}
+		if strings.Join(got, "; ") != want {
+			t.Errorf("%s\ngives %q", steps, got)
+		}
+	}
+}
+
+func TestParse_nullTestsAndSeveralVariables(t *testing.T) {
+	const want = "a, b = SELECT 1, 2; if a IS NULL stop; after 1s if b IS NOT NULL read, c = SELECT $a, $b"
+	for _, steps := range []string{
+		want,
+		"a,b=SELECT 1, 2;if a is null stop;after 1s if b is Not null read ,c = SELECT $a, $b",
+		"a，b ＝ SELECT 1, 2；if a IS NULL stop；after 1s if b IS　NOT NULL read，c＝SELECT $a, $b",
+	} {
+		var got []string
+		for _, st := range mustParse(t, withSQL+"client A: "+steps).Clients[0].Steps {
 			got = append(got, st.String())
 		}
 		if strings.Join(got, "; ") != want {
@@ -77,6 +95,17 @@ func TestParse_mistakesInDecisions(t *testing.T) {
 		read + "if $v > 0 stop":                               `12:30: "$v" is no variable`,
 		"client C: if read stock = 0 stop":                    `12:14: "read" is no variable`,
 		read + "if v = false stop":                            `12:34: write 1 for true, and 0 for false`,
+		read + "if v = NULL stop":                             `12:32: to test for a missing value, write "if v IS NULL"`,
+		read + "if v = none stop":                             `12:32: to test for a missing value, write "if v IS NULL"`,
+		read + "if v == null stop":                            `12:32: to test for a missing value, write "if v IS NULL"`,
+		read + "if v != nil stop":                             `12:32: to test for a missing value, write "if v IS NOT NULL"`,
+		read + "if v <> NULL stop":                            `12:32: to test for a missing value, write "if v IS NOT NULL"`,
+		read + "if v is not None stop":                        `12:39: expected NULL, found "None": write "if v IS NOT NULL"`,
+		read + "if v IS":                                      `12:34: expected NULL, found nothing`,
+		read + "if v IS NULL":                                 `12:39: expected the step that this condition guards`,
+		read + "write stock=NULL":                             `12:39: a resource takes only whole numbers, not NULL`,
+		"client C: a, b = read stock":                         `12:14: read has only one result`,
+		"client C: acquire, ttl=1s":                           `12:18: unexpected comma`,
 		read + "if v + 2 > 3 stop":                            `12:30: ` + plainOperand,
 		read + "if v > $v-1 stop":                             `12:34: ` + plainOperand,
 		read + "if v == 0 stop":                               `12:32: expected one of = != < <= > >=, found "=="`,

@@ -112,7 +112,7 @@ func stepsPerRow(c *Client) int {
 	if slices.ContainsFunc(c.Steps, func(st Step) bool { return st.continuationIndent() == 1 }) {
 		return len(c.Steps)
 	}
-	if slices.ContainsFunc(c.Steps, func(st Step) bool { return st.Into.Text != "" || st.Label != "" || st.IsSQL() }) {
+	if slices.ContainsFunc(c.Steps, func(st Step) bool { return len(st.Into) > 0 || st.Label != "" || st.IsSQL() }) {
 		return 1
 	}
 	return perRow

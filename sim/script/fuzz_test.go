@@ -24,6 +24,12 @@ func FuzzParse(f *testing.F) {
 	} {
 		f.Add(src)
 	}
+	for _, steps := range []string{
+		"a, b = SELECT 1, 2; if a IS NULL stop; if b is not null c,d=SELECT $a, $b or-continue",
+		"a, , = SELECT 1", "a，b＝SELECT 1; if a IS NOT", "a = try; if a == nil a, a = COMMIT",
+	} {
+		f.Add(withSQL + "client A: " + steps)
+	}
 	for _, text := range slices.Sorted(maps.Keys(pastedSQL)) {
 		f.Add(withSQL + text)
 	}

@@ -67,6 +67,9 @@ func punctLen(s string) int {
 	return 0
 }
 
+// isKeyword reports whether the token is a given word of SQL, in any case.
+func (t token) isKeyword(word string) bool { return strings.EqualFold(t.text, word) }
+
 // describe names the token for an error message.
 func (t token) describe() string {
 	if t.text == "" {

@@ -69,7 +69,7 @@ func (p *parser) step(toks []token, pos Pos, before []Step) Step {
 		return st
 	}
 	c.prefixes(&st)
-	defer p.setVariable(st.Into) // only later steps can use it
+	defer p.setVariables(st.Into) // only later steps can use them
 	c.verb(&st)
 	v := verbs.Of(st.Verb.Text)
 	if v == verbs.Unknown {
@@ -104,7 +104,7 @@ func (c *cursor) verb(st *Step) {
 	}
 }
 
-// prefixes reads what may precede a verb: a delay and a condition in either order, and then "NAME =".
+// prefixes reads what may precede a verb: a delay and a condition in either order, and then "NAME, … =".
 func (c *cursor) prefixes(st *Step) {
 	for c.more() && !c.assigns() {
 		switch pos, delayed := c.peek().pos, st.At != nil || st.After != nil; {
@@ -124,7 +124,7 @@ func (c *cursor) prefixes(st *Step) {
 		}
 	}
 	if c.assigns() {
-		st.Into = c.variable()
+		st.Into = c.variables()
 	}
 }
 

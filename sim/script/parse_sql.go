@@ -58,7 +58,7 @@ func findSQL(directive, text string, fromStart bool) (sql, remark int) {
 func narrowInPlace(text string) string {
 	var out strings.Builder
 	for _, r := range text {
-		if c := textfile.NarrowRune(r); c != r && strings.ContainsRune(" ;:=<>#", c) {
+		if c := textfile.NarrowRune(r); c != r && strings.ContainsRune(" ;:,=<>#", c) {
 			fmt.Fprintf(&out, "%-*c", utf8.RuneLen(r), c)
 		} else {
 			out.WriteRune(r)
@@ -71,10 +71,12 @@ func narrowInPlace(text string) string {
 func prefixLength(toks []token) (n int) {
 	for n+1 < len(toks) {
 		switch word := toks[n].text; {
-		case toks[n+1].text == "=":
-			return n + 2
+		case assignmentLength(toks[n:]) > 0:
+			return n + assignmentLength(toks[n:])
 		case word == "at" || word == "after":
 			n += 2
+		case word == "if" && n+3 < len(toks) && toks[n+2].isKeyword("IS") && toks[n+3].isKeyword("NOT"):
+			n += 5
 		case word == "if":
 			n += 4
 		default:

@@ -147,8 +147,8 @@ func (st Step) String() string {
 	case st.If != nil:
 		parts = append(parts, st.If.String())
 	}
-	if st.Into.Text != "" {
-		parts = append(parts, st.Into.Text, "=")
+	if len(st.Into) > 0 {
+		parts = append(parts, st.Variables(), "=")
 	}
 	if !st.IsSQL() {
 		parts = append(parts, st.Verb.Text)
@@ -166,8 +166,17 @@ func (st Step) String() string {
 	return strings.Join(parts, " ")
 }
 
+// Variables returns the names before the step's "=" as written, such as "status, amount", or "" if it has none.
+func (st Step) Variables() string { return strings.Join(texts(st.Into), ", ") }
+
 // String returns the condition as written, with its "if".
-func (c Condition) String() string { return "if " + c.Variable.Text + " " + c.Op + " " + c.Value.Text }
+func (c Condition) String() string {
+	text := "if " + c.Variable.Text + " " + c.Op
+	if c.TestsNull() {
+		return text
+	}
+	return text + " " + c.Value.Text
+}
 
 // String returns the expectation as written, without "expect" and the condition.
 func (e Expect) String() string {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -14,10 +15,46 @@ import (
 // aNumber describes a value that may also be a variable.
 const aNumber = "a number"
 
-// assigns reports whether the next tokens are "NAME =".
-func (c *cursor) assigns() bool { return c.more() && len(c.toks) > 1 && c.toks[1].text == "=" }
+// assignmentLength returns how many tokens "NAME, … =" takes at the start of toks, or 0 if they begin otherwise.
+func assignmentLength(toks []token) int {
+	n := 1
+	for n < len(toks) && toks[n].text == "," {
+		n += 2
+	}
+	if n < len(toks) && toks[n].text == "=" {
+		return n + 1
+	}
+	return 0
+}
 
-// variable reads "NAME =".
+// assigns reports whether the next tokens are "NAME, … =". In "acquire, ttl=1s" they are a verb and a stray comma.
+func (c *cursor) assigns() bool {
+	n := assignmentLength(c.toks)
+	if !c.more() || n == 0 {
+		return false
+	}
+	beforeSQL := n < len(c.toks) && c.toks[n].sql
+	return c.toks[1].text == "=" || beforeSQL || verbs.Of(c.toks[0].text) == verbs.Unknown
+}
+
+// variables reads "NAME, … =".
+func (c *cursor) variables() (names []Word) {
+	for range assignmentLength(c.toks) / 2 {
+		c.accept(",")
+		w := c.variable()
+		if hasWord(names, w.Text) {
+			c.fail(w.Pos, "%q is named twice: give each column a variable of its own", w.Text)
+		}
+		names = append(names, w)
+	}
+	c.need("=")
+	if t := c.peek(); strings.HasPrefix(t.text, "$") || TypeInteger.check(t.text) == nil {
+		c.fail(t.pos, `a variable keeps the result of a step, as in "n = read stock"; "write stock=1" sets a resource`)
+	}
+	return names
+}
+
+// variable reads the name of a variable that a step sets.
 func (c *cursor) variable() Word {
 	w := c.word("the name of a variable")
 	switch {
@@ -29,38 +66,92 @@ func (c *cursor) variable() Word {
 		c.fail(w.Pos, `a variable cannot be called "i": $i is the number of a group's member`)
 	}
 	c.check(w.Pos, checkName(w.Text))
-	c.need("=")
-	if t := c.peek(); strings.HasPrefix(t.text, "$") || TypeInteger.check(t.text) == nil {
-		c.fail(t.pos, `a variable keeps the result of a step, as in "n = read stock"; "write stock=1" sets a resource`)
-	}
 	return w
 }
 
-// setVariable lets the client's later steps use a variable. It ignores an empty name.
-func (p *parser) setVariable(name Word) {
-	if name.Text != "" && !p.variables[name.Text] {
-		p.variables[name.Text] = true
-		p.assigned = append(p.assigned, name)
+// setVariables lets the client's later steps use some variables. It ignores empty names.
+func (p *parser) setVariables(names []Word) {
+	for _, name := range names {
+		if name.Text != "" && !p.variables[name.Text] {
+			p.variables[name.Text] = true
+			p.assigned = append(p.assigned, name)
+		}
 	}
 }
 
-// checkResult reports a variable whose step has no result to keep.
+var writesRows = regexp.MustCompile(`^(INSERT|UPDATE|DELETE|REPLACE|MERGE)\b`)
+
+// checkResult reports variables for which a step has no result. The number of a query's columns is checked when it runs.
 func (c *cursor) checkResult(v *verbs.Verb, st Step) {
 	const hasResult = verbs.Reads | verbs.CanBeRefused
-	if st.Into.Text != "" && !v.Has(hasResult|verbs.Answers) {
+	switch {
+	case len(st.Into) > 0 && !v.Has(hasResult|verbs.Answers):
 		c.fail(st.Verb.Pos, "%s has no result: a variable keeps that of %s", v.Name, either(append(verbsWith(hasResult), "a query")))
+	case len(st.Into) < 2:
+	case !v.Has(verbs.SQL):
+		c.fail(st.Into[1].Pos, "%s has only one result: several variables need a query with a column for each", v.Name)
+	case writesRows.MatchString(v.Name) && !strings.Contains(sqltext.Outline(st.Args[0].Text), " RETURNING "):
+		c.fail(st.Into[1].Pos, "%s without RETURNING has only one result, the number of changed rows: write one variable", v.Name)
 	}
 }
 
-// condition reads "NAME OP VALUE".
+// condition reads "NAME OP VALUE" or "NAME IS [NOT] NULL".
 func (c *cursor) condition() *Condition {
 	name := c.word(`a comparison such as "n > 0"`)
 	c.noArithmeticAfter(name)
 	if !c.failed && !c.p.variables[name.Text] {
 		c.fail(name.Pos, "%s", c.p.explainUnset(name.Text))
 	}
-	op := c.operator()
-	value := Value(c.word(aNumber))
+	cond := &Condition{Variable: name}
+	if c.peek().isKeyword("IS") {
+		cond.Op = c.nullTest(name)
+	} else {
+		c.noComparisonWithNull(name)
+		cond.Op, cond.Value = c.comparison()
+	}
+	if !c.more() || c.peek().punct {
+		c.expected("the step that this condition guards")
+	}
+	return cond
+}
+
+// nullTest reads "IS NULL" or "IS NOT NULL" in any case, and returns it in capitals.
+func (c *cursor) nullTest(variable Word) (op string) {
+	c.next()
+	op = verbs.IsNull
+	if c.peek().isKeyword("NOT") {
+		c.next()
+		op = verbs.IsNotNull
+	}
+	if t := c.next(); !t.isKeyword("NULL") {
+		c.fail(t.pos, `expected NULL, found %s: write "if %s %s", or compare a value with = or !=`,
+			t.describe(), variable.Text, op)
+	}
+	return op
+}
+
+// meansNull reports whether a word is NULL, or stands for it in a programming language.
+func (p *parser) meansNull(word string) bool {
+	return !p.variables[word] && slices.Contains([]string{"null", "nil", "none", "undefined"}, strings.ToLower(word))
+}
+
+// noComparisonWithNull reports "= NULL" after a variable, and its spellings in other languages, such as "!== nil".
+func (c *cursor) noComparisonWithNull(variable Word) {
+	n := slices.IndexFunc(c.toks, func(t token) bool { return !t.punct })
+	if n < 1 || !c.p.meansNull(c.toks[n].text) {
+		return
+	}
+	op := verbs.IsNotNull
+	if c.is("=") {
+		op = verbs.IsNull
+	}
+	c.fail(c.peek().pos, `to test for a missing value, write "if %s %s"`, variable.Text, op)
+}
+
+// comparison reads "OP VALUE".
+func (c *cursor) comparison() (op string, value Value) {
+	op = c.operator()
+	value = Value(c.word(aNumber))
 	c.noArithmeticAfter(Word(value))
 	switch {
 	case strings.IndexAny(value.Text, wrongQuotes) == 0:
@@ -75,10 +166,7 @@ func (c *cursor) condition() *Condition {
 	case op != "=" && op != "!=":
 		c.fail(value.Pos, "%q is for numbers: use = or != for a text", op)
 	}
-	if !c.more() || c.peek().punct {
-		c.expected("the step that this condition guards")
-	}
-	return &Condition{Variable: name, Op: op, Value: value}
+	return op, value
 }
 
 // noArithmeticAfter reports an operator that follows a variable in a condition, with or without a space.
@@ -94,7 +182,7 @@ func (c *cursor) noArithmeticAfter(w Word) {
 // isBareText reports whether a word after a comparison lacks its quotes or its $. [cursor.numberOrVariable] explains
 // variables and the constants of other languages, and a verb means that the value is missing.
 func (c *cursor) isBareText(word string) bool {
-	isConstant := word == "true" || word == "false" || strings.EqualFold(word, "NULL")
+	isConstant := word == "true" || word == "false"
 	return checkName(word) == nil && !isConstant && !c.p.variables[word] && verbs.Of(word) == verbs.Unknown
 }
 
@@ -117,7 +205,7 @@ func (c *cursor) numberOrVariable(w Word) Value {
 	case w.Text == "true" || w.Text == "false":
 		c.fail(w.Pos, "write 1 for true, and 0 for false")
 	case strings.EqualFold(w.Text, "NULL"):
-		c.fail(w.Pos, `a comparison with NULL is never true: test "SELECT count(*)" instead`)
+		c.fail(w.Pos, "a resource takes only whole numbers, not NULL")
 	case !c.p.variables[operand]:
 		return c.literal(w, TypeInteger, aNumber)
 	case operand != name || c.is("+") || c.is("-"):

@@ -94,7 +94,7 @@ func (s *Shrinker) dropUnused(ctx context.Context) {
 func needsAllSteps(sc *script.Scenario) bool {
 	return len(sc.Marks) > 0 || slices.ContainsFunc(sc.Clients, func(c script.Client) bool {
 		return slices.ContainsFunc(c.Steps, func(s script.Step) bool {
-			return s.Into.Text != "" || s.IsSQL() || verbs.Has(s.Verb.Text, verbs.Returns)
+			return len(s.Into) > 0 || s.IsSQL() || verbs.Has(s.Verb.Text, verbs.Returns)
 		})
 	})
 }

@@ -21,8 +21,24 @@ type Variable struct {
 	Value string `json:"value"` // a number, a text in single quotes, or [Null]
 }
 
-// Null is the value of a variable whose step has failed to read it.
+// Null is the value of a variable whose step has failed, has found no row, or has read a NULL.
 const Null = "NULL"
+
+// String returns "NAME = VALUE".
+func (v Variable) String() string { return v.Name + " = " + v.Value }
+
+// AllKept returns the variables that e sets, in the order of the script.
+func (e *Event) AllKept() []Variable {
+	if e.Kept == nil {
+		return nil
+	}
+	return append([]Variable{*e.Kept}, e.AlsoKept...)
+}
+
+// KeptValue returns the value that e gives a variable, or "" if it does not set that variable.
+func (e *Event) KeptValue(name string) string {
+	return slicex.Find(e.AllKept(), func(v Variable) bool { return v.Name == name }).Value
+}
 
 // SkippedIf returns the fact that a step is left out, because its condition is false for a variable's value.
 func SkippedIf(verb string, v Variable, condition string) Fact {

@@ -106,8 +106,10 @@ type Event struct {
 	ActsFor string `json:"acts_for,omitempty"`
 	// Tested is the variable whose "if" has let the action begin (KindCall).
 	Tested *Variable `json:"tested,omitempty"`
-	// Kept is the variable that keeps the action's result (KindReturn).
+	// Kept is the variable that keeps the action's result, or the first column of its row (KindReturn).
 	Kept *Variable `json:"kept,omitempty"`
+	// AlsoKept are the variables that keep further columns. [Event.AllKept] returns them together with Kept.
+	AlsoKept []Variable `json:"also_kept,omitempty"`
 
 	Peer string `json:"peer,omitempty"` // the other end of a message
 	// Msg is the exchange it belongs to: request, execution, answer; 0 if none.

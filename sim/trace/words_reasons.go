@@ -55,8 +55,9 @@ var reasonWords = []wording{
 
 	fact("unchecked-overlap", `{1} and {2} work at once from {3} to {4}. "check one-at-work" makes that a violation.`,
 		"{1} 和 {2} 从 {3} 到 {4} 同时在执行业务。加上 check one-at-work，这就算违反规则。"),
-	fact("null-guard", `{1} skips its {2} because {3} is NULL. As in SQL, no comparison with NULL is true, not even "!=".`,
-		"{3} 是 NULL，所以 {1} 跳过了 {2}。和 SQL 一样，与 NULL 的任何比较都不成立，!= 也不例外。"),
+	fact("null-guard",
+		`{1} skips its {2} because {3} is NULL. As in SQL, no comparison with NULL is true, not even "!=". Test for it with "if {3} IS NULL".`,
+		"{3} 是 NULL，所以 {1} 跳过了 {2}。和 SQL 一样，与 NULL 的任何比较都不成立，!= 也不例外。要判断它，请写 if {3} IS NULL。"),
 	fact("lock-without-tokens",
 		"resource={1} compares tokens, but {2}'s lock gives none. Redis locks need fencing=on, and some kinds never give any.",
 		"resource={1} 要比较 token，但 {2} 用的锁没有提供。Redis 锁需要设置 fencing=on，有些锁则不支持 token。"),

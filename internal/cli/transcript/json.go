@@ -54,11 +54,12 @@ type (
 		Text   string `json:"text"`
 		Source string `json:"source,omitempty"` // FILE:LINE
 
-		Fact    trace.Fact      `json:"fact,omitzero"`
-		Action  *trace.Action   `json:"action,omitempty"`
-		Command *trace.Command  `json:"command,omitempty"`
-		Tested  *trace.Variable `json:"tested,omitempty"`
-		Kept    *trace.Variable `json:"kept,omitempty"`
+		Fact     trace.Fact       `json:"fact,omitzero"`
+		Action   *trace.Action    `json:"action,omitempty"`
+		Command  *trace.Command   `json:"command,omitempty"`
+		Tested   *trace.Variable  `json:"tested,omitempty"`
+		Kept     *trace.Variable  `json:"kept,omitempty"`
+		AlsoKept []trace.Variable `json:"also_kept,omitempty"`
 	}
 )
 
@@ -95,7 +96,8 @@ func encode(r *runner.Result) variant {
 // encodeStep leaves what a step changed to the full record of package trace.
 func encodeStep(e *trace.Event) step {
 	s := step{Step: e.Step, At: e.At, Actor: e.Actor, Kind: string(e.Kind), Text: e.Text, Source: e.Source.String()}
-	s.Fact, s.Action, s.Command, s.Tested, s.Kept = e.Fact, e.Action, e.Command, e.Tested, e.Kept
+	s.Fact, s.Action, s.Command = e.Fact, e.Action, e.Command
+	s.Tested, s.Kept, s.AlsoKept = e.Tested, e.Kept, e.AlsoKept
 	switch {
 	case e.Reply == "":
 	case e.Kind == trace.KindReturn:

@@ -15,7 +15,9 @@ func (t *transcript) logLine(e *trace.Event) string {
 		if e.Reply != "" { // the error of the action
 			fact += inParentheses.Format(t.opts.Lang, e.Reply)
 		}
-		fact += t.variable(e.Kept)
+		for _, v := range e.AllKept() {
+			fact += t.variable(&v)
+		}
 	case trace.KindSend:
 		return t.format("%s sends to %s: %s", "%s 发给 %s：%s", e.Actor, e.Peer, e.Text) + source(e)
 	case trace.KindExec:

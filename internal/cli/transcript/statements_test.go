@@ -25,12 +25,16 @@ func TestWrite_briefShowsAFailedStatement(t *testing.T) {
 }
 
 func TestWrite_guardThatNullPasses(t *testing.T) {
-	const notice = `Notice: A skips its stop because got is NULL. As in SQL, no comparison with NULL is true, not even "!=".`
+	const notice = `Notice: A skips its stop because got is NULL. As in SQL, no comparison with NULL is true, not even "!=". ` +
+		`Test for it with "if got IS NULL".`
+	const abort = "BEGIN; INSERT INTO t VALUES (1, 0) or-continue; "
 	for steps, want := range map[string]string{
-		"got = INSERT INTO t VALUES (1, 0) or-continue; if got = 0 stop": notice,
-		"got = SELECT v FROM t WHERE id = 2; if got != 1 stop":           notice,
-		"got = SELECT v FROM t WHERE id = 2; if got = 1 stop":            "",
-		"got = SELECT v FROM t WHERE id = 1; if got != 0 stop":           "",
+		"got = INSERT INTO t VALUES (1, 0) or-continue; if got = 0 stop":            notice,
+		"got = SELECT v FROM t WHERE id = 2; if got != 1 stop":                      notice,
+		abort + "id, got = SELECT 1, 2 or-continue; if got = 0 stop":                notice,
+		"got = SELECT v FROM t WHERE id = 2; if got != 1 stop; if got IS NULL stop": "",
+		"got = SELECT v FROM t WHERE id = 2; if got = 1 stop":                       "",
+		"got = SELECT v FROM t WHERE id = 1; if got != 0 stop":                      "",
 	} {
 		scenario := "store postgres\n" + oneRow + "client A: " + steps + "; INSERT INTO t VALUES (3, 0)"
 		if got := lineWith(t, scenario, i18n.English, "Notice"); got != want {

@@ -356,12 +356,12 @@ var faultChecks = map[string]check{
 // decides checks that a step begins, and that the client's variable has the value in the label.
 func decides(verb string) check {
 	return func(c claim, p []string) bool {
-		var kept trace.Variable
+		var value string
 		for _, e := range c.events[:c.e.Step] {
-			if e.Actor == c.e.Actor && e.Kept != nil && e.Kept.Name == p[0] {
-				kept = *e.Kept
+			if e.Actor == c.e.Actor && e.KeptValue(p[0]) != "" {
+				value = e.KeptValue(p[0])
 			}
 		}
-		return c.ownEvent() && c.e.Kind == trace.KindCall && c.e.Act().Verb == verb && kept.Value == p[1]
+		return c.ownEvent() && c.e.Kind == trace.KindCall && c.e.Act().Verb == verb && value == p[1]
 	}
 }

@@ -20,12 +20,17 @@ var statementChecks = map[string]check{
 		return c.namesStatement(p[0]) && c.proves(`→ error: .*(?i:`+errorTexts[p[1]]+`)`)
 	},
 	"keeps": func(c claim, p []string) bool {
-		first, _, _ := strings.Cut(strings.ReplaceAll(c.e.Reply, ";", ","), ",")
-		kept := c.next(trace.KindReturn).Kept
-		return kept != nil && kept.Name == p[0] && (p[1] == first || p[1] == trace.Null && first == "no row")
+		column := slices.Index(c.next(trace.KindReturn).AllKept(), trace.Variable{Name: p[0], Value: p[1]})
+		if column < 0 || c.e.Reply == "no row" {
+			return column >= 0 && p[1] == trace.Null
+		}
+		row, _, _ := strings.Cut(c.e.Reply, ";")
+		return strings.Split(row, ", ")[column] == p[1]
 	},
-	"locks-rows": plainly(func(c claim) bool { return c.proves(`(?i) FOR (UPDATE|SHARE)`) && c.e.Reply != "no row" }),
-	"locks-and":  plainly(func(c claim) bool { return c.says(sentence.Say("locks-rows")) }),
+	"keeps-more":     plainly(func(c claim) bool { return len(c.next(trace.KindReturn).AlsoKept) > 0 }),
+	"statement-sets": func(c claim, p []string) bool { return c.namesStatement(p[0]) },
+	"locks-rows":     plainly(func(c claim) bool { return c.proves(`(?i) FOR (UPDATE|SHARE)`) && c.e.Reply != "no row" }),
+	"locks-and":      plainly(func(c claim) bool { return c.says(sentence.Say("locks-rows")) }),
 	"takes-snapshot": func(c claim, p []string) bool {
 		return p[0] == command(c.statement()) && c.beginsStatement() && c.precedesCommitThatItMisses()
 	},
@@ -160,6 +165,20 @@ client B: BEGIN; a = SELECT n FROM t WHERE id = 1; work 5ms; b = SELECT n FROM t
 		slices.Sort(labels)
 		if strings.Join(labels, "|") != c.want {
 			t.Errorf("%s, %s: got %q, want %q", c.write, c.end, labels, c.want)
+		}
+	}
+}
+
+func TestSigns_severalVariables(t *testing.T) {
+	labels := labelsOf(checkFile(t, `store postgres
+sql CREATE TABLE t (id INT PRIMARY KEY, s TEXT, n INT)
+sql INSERT INTO t VALUES (1, 'new', 5)
+client A: s, n, id = SELECT s, n, id FROM t; x, y = SELECT 1, 2; a, b = SELECT s, n FROM t WHERE id = 2; if b IS NULL stop`))
+	for _, want := range []string{
+		"s = 'new', n = 5, id = 1", "SELECT → x = 1, y = 2", "a = NULL, b = NULL", "b is NULL: returns early",
+	} {
+		if !slices.Contains(labels, want) {
+			t.Errorf("no label %q among %q", want, labels)
 		}
 	}
 }

@@ -163,7 +163,10 @@ func (c *Client) perform(s *Step, last bool) {
 	if word := sqlOutcome(s, err); word != "" {
 		end.Outcome, end.Fact = word, trace.NewFact(string(word), s.Verb.Name)
 	}
-	end.State, end.Kept = ending(last), c.keep(s, err)
+	end.State = ending(last)
+	if kept := c.keep(s, err); len(kept) > 0 {
+		end.Kept, end.AlsoKept = &kept[0], append(end.AlsoKept, kept[1:]...)
+	}
 	c.x.rec.Add(end)
 	r.Outcome, r.Last, r.Ended = end.Outcome, c.x.rec.Len(), c.x.k.Now()
 }

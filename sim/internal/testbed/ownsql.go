@@ -167,26 +167,47 @@ func (c *Client) send(s *Step) (err error) {
 		q.open = false
 	}
 	c.returned = c.returned || err != nil && !s.flag("or-continue")
-	if q.answer.AnyFirst && s.Into != "" {
-		why := fmt.Sprintf("the query returns several rows, and no ORDER BY says which of them sets %s", s.Into)
-		c.x.k.Fail(simsql.Locate(s.SQL, &simsql.Refusal{Why: why, Instead: "add one, or select one row", Inexact: true}))
+	if refusal := unfitFor(s.Into, q.answer); err == nil && refusal != nil {
+		c.x.k.Fail(simsql.Locate(s.SQL, refusal))
 	}
 	return err
 }
 
-// result returns what a variable keeps of the last answer: its first value, or the number of changed rows.
-func (q *sqlState) result() driver.Value {
+// unfitFor returns the refusal of an answer that lacks a definite value for one of a step's variables, or nil.
+func unfitFor(names []string, a simsql.Answer) *simsql.Refusal {
+	columns := len(a.Columns) // a real server's answer has no names, so only a row shows how many there are
+	if len(a.Rows) > 0 {
+		columns = len(a.Rows[0])
+	}
+	switch {
+	case !a.Query && len(names) > 1:
+		return &simsql.Refusal{Why: "the statement returns no columns, so nothing sets " + names[1]}
+	case columns > 0 && columns < len(names):
+		why := "the statement returns fewer columns than the step has variables, so nothing sets " + names[columns]
+		return &simsql.Refusal{Why: why}
+	case a.OpenColumn > 0 && a.OpenColumn <= len(names):
+		why := "the query returns several rows, and no ORDER BY says which of them sets " + names[a.OpenColumn-1]
+		return &simsql.Refusal{Why: why, Instead: "add one, or select one row", Inexact: true}
+	}
+	return nil
+}
+
+// result returns what a variable keeps of the last answer: a column of its first row, counted from 0, or the number
+// of changed rows.
+func (q *sqlState) result(column int) driver.Value {
 	switch a := q.answer; {
-	case a.Err != nil, a.Query && len(a.Rows) == 0, !a.Query && a.Affected == simsql.NoCount:
+	case a.Err != nil, !a.Query && a.Affected == simsql.NoCount:
 		return nil
 	case !a.Query:
 		return a.Affected
-	case a.Rows[0][0] == true:
+	case len(a.Rows) == 0, column >= len(a.Rows[0]):
+		return nil
+	case a.Rows[0][column] == true:
 		return int64(1)
-	case a.Rows[0][0] == false:
+	case a.Rows[0][column] == false:
 		return int64(0)
 	default:
-		return a.Rows[0][0]
+		return a.Rows[0][column]
 	}
 }
 

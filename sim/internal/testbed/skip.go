@@ -59,21 +59,25 @@ func (c *Client) skipsAfterRefusal(s *Step) bool {
 }
 
 // handlesRefusal reports whether a step has a true condition, and is meant to run without the lock. That holds
-// for a step that ends the script, and for one whose variable was set by a refusal or after it.
+// for a step that ends the script, and for one whose variable was set by a refusal or after it. A variable
+// that is NULL only because its step was skipped decides nothing.
 func (c *Client) handlesRefusal(s *Step) bool {
 	if s.If == nil || !c.holdsTrue(s) {
 		return false
 	}
-	return s.Verb.Has(verbs.Returns|verbs.Ends) || c.variables[s.If.Variable].afterRefusal
+	v, isSet := c.variables[s.If.Variable]
+	return isSet && s.Verb.Has(verbs.Returns|verbs.Ends) || v.afterRefusal
 }
 
-// skip records a skipped step. Its variable loses its value, but as in any language, a false condition
+// skip records a skipped step. Its variables lose their values, but as in any language, a false condition
 // assigns nothing.
 func (c *Client) skip(s *Step, why trace.Fact, last bool) {
 	c.x.rec.Add(trace.Event{Actor: c.Name, Kind: trace.KindReturn, Action: s.action(), Fact: why, State: ending(last)})
 	c.addResult(s, trace.OutcomeSkipped, why)
 	if s.If == nil || c.holdsTrue(s) {
-		delete(c.variables, s.Into)
+		for _, name := range s.Into {
+			delete(c.variables, name)
+		}
 	} else if s.attempts() {
 		c.bypassedAttempt = true
 	}

@@ -20,7 +20,7 @@ type Step struct {
 	Label   string
 	SQL     simsql.Statement // of a step that is one; the arguments for its variables are nil
 	If      *Condition       // nil for a step without one
-	Into    string           // the variable that keeps the result, or empty
+	Into    []string         // the variables that keep the result; only a statement can have several
 	// At delays the step until this long after the client's start. If At is nil, the
 	// step begins After the end of the previous one.
 	At    *time.Duration

@@ -12,11 +12,11 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Condition is "if VARIABLE OP VALUE" before a step.
+// Condition is "if VARIABLE OP VALUE" or "if VARIABLE IS [NOT] NULL" before a step.
 type Condition struct {
 	Variable    string
-	Op          string // see [Compare]
-	Value       string // a number, a text in single quotes, or a $variable
+	Op          string // one of [Compare], [verbs.IsNull] or [verbs.IsNotNull]
+	Value       string // a number, a text in single quotes, or a $variable; empty in a test for NULL
 	BeforeDelay bool   // the step's delay applies only if the condition is true
 }
 
@@ -45,28 +45,28 @@ type variable struct {
 	afterRefusal bool         // its client's latest attempt had been refused when it was set
 }
 
-// keep stores the result of a step in its variable and returns that, or nil if the step has none.
-// A client that fails to read the value returns early, as real code does with such an error.
-func (c *Client) keep(s *Step, err error) *trace.Variable {
-	if s.Into == "" {
-		return nil
+// keep stores the results of a step in its variables, and returns those.
+// A client that fails to read a resource returns early, as real code does with such an error.
+func (c *Client) keep(s *Step, err error) (kept []trace.Variable) {
+	for column, name := range s.Into {
+		v := variable{afterRefusal: c.refused()}
+		switch reads := s.Verb.Has(verbs.Reads); {
+		case s.Verb.Has(verbs.SQL) && err != nil:
+		case s.Verb.Has(verbs.SQL):
+			v.value = c.sql.result(column)
+		case reads && err != nil:
+			c.returned = true
+		case reads:
+			v.value = c.reads[s.Args[0]]
+		case err != nil:
+			v.value = int64(0)
+		default:
+			v.value = int64(1)
+		}
+		c.variables[name] = v
+		kept = append(kept, *c.show(name))
 	}
-	v := variable{afterRefusal: c.refused()}
-	switch reads := s.Verb.Has(verbs.Reads); {
-	case s.Verb.Has(verbs.SQL) && err != nil:
-	case s.Verb.Has(verbs.SQL):
-		v.value = c.sql.result()
-	case reads && err != nil:
-		c.returned = true
-	case reads:
-		v.value = c.reads[s.Args[0]]
-	case err != nil:
-		v.value = int64(0)
-	default:
-		v.value = int64(1)
-	}
-	c.variables[s.Into] = v
-	return c.show(s.Into)
+	return kept
 }
 
 // show returns a variable in the form of a trace.
@@ -102,7 +102,11 @@ func asNumber(v driver.Value) *big.Rat {
 
 // holdsTrue reports whether a step's condition is true. As in SQL, a comparison with NULL never is.
 func (c *Client) holdsTrue(s *Step) bool {
-	op, left, right := s.If.Op, c.variables[s.If.Variable].value, c.valueOf(s.If.Value)
+	op, left := s.If.Op, c.variables[s.If.Variable].value
+	if verbs.TestsNull(op) {
+		return (left == nil) == (op == verbs.IsNull)
+	}
+	right := c.valueOf(s.If.Value)
 	switch a, b := asNumber(left), asNumber(right); {
 	case left == nil || right == nil:
 		return false
@@ -118,14 +122,17 @@ func (c *Client) holdsTrue(s *Step) bool {
 
 // spell returns a condition with a value on its right side.
 func (c *Client) spell(cond *Condition) string {
+	if verbs.TestsNull(cond.Op) {
+		return cond.Variable + " " + cond.Op
+	}
 	return fmt.Sprintf("%s %s %s", cond.Variable, cond.Op, simsql.Value(c.valueOf(cond.Value)))
 }
 
 // missingValue returns the name of a variable that a step needs and that has no value, or "".
-// A statement takes NULL like any other value.
+// A statement and a test for NULL take NULL like any other value.
 func (c *Client) missingValue(s *Step) string {
 	var operands []string
-	if s.If != nil {
+	if s.If != nil && !verbs.TestsNull(s.If.Op) {
 		operands = append(operands, "$"+s.If.Variable, s.If.Value)
 	}
 	if s.Verb.Assign {

@@ -57,7 +57,9 @@ type Answer struct {
 	Backend  int64 // the server session that a pooler chose, where it matters; otherwise 0
 	Last     bool  // the server has closed the connection
 	Scanned  bool  // a locking read has locked every row, for want of an index
-	AnyFirst bool  // a real server may begin the answer with another value, for want of an ORDER BY
+	// OpenColumn is the first column, counted from 1, in which a real server's first row may have another value,
+	// for want of an ORDER BY. It is 0 if there is none.
+	OpenColumn int
 	// Unchanged means that the statement has assigned a row the values that it had. MySQL leaves it out of Affected.
 	Unchanged bool
 	// Locked names the rows whose locks the statement has asked for, in order. AnyOrder means that a real server

@@ -39,12 +39,12 @@ func setback(t *trace.Trace, s inspect.Safeguard) i18n.Text {
 }
 
 func learned(t *trace.Trace, s inspect.Safeguard) i18n.Text {
-	client, kept := plain(s.Client), s.Learned.Kept
+	client := plain(s.Client)
 	call := inspect.LastOf(t, s.Client, s.Learned.Step, func(e *trace.Event) bool { return e.Kind == trace.KindCall })
 	exec := inspect.LastOf(t, s.Client, s.Learned.Step, inspect.RunsStep)
 	isWrite := exec != nil && exec.Step > call.Step && exec.Request().Purpose == trace.PurposeWrite
 	if isWrite && exec.Answer().Rows && exec.Answer().Count == 0 {
 		return i18n.Sprintf("%s changed 0 rows with its %s", "%s 的 %s 影响了 0 行", client, code(call.Act().Verb))
 	}
-	return i18n.Sprintf("%s got %s", "%s 得到 %s", client, code(kept.Name+" = "+kept.Value))
+	return i18n.Sprintf("%s got %s", "%s 得到 %s", client, code(s.Variable.String()))
 }

@@ -84,11 +84,20 @@ func ownTag(x *index, step int) Tag {
 	case op.Purpose == trace.PurposeWrite && e.Effect == trace.EffectNothing:
 		return Tag{step, TagResult, label("statement-got", name.Text(), sentence.Reply(e))}
 	case op.Purpose == trace.PurposeWrite:
-		return Tag{step, TagWrite, name}
+		return Tag{step, TagWrite, withKeptRow(x, e, name)}
 	case op.Purpose == trace.PurposeRead:
 		return queryTag(x, step)
 	}
-	return Tag{step, TagStatement, name}
+	return Tag{step, TagStatement, withKeptRow(x, e, name)}
+}
+
+// withKeptRow adds to a statement's name the variables that keep a row of its answer, as after RETURNING.
+func withKeptRow(x *index, e *trace.Event, name sentence.Phrase) sentence.Phrase {
+	kept := keptFrom(x, e)
+	if hasRow := !e.Answer().Rows && e.Reply != "OK"; !hasRow || len(kept) == 0 {
+		return name
+	}
+	return label("statement-sets", name.Text(), keptLabel(kept))
 }
 
 // queryTag says what a query has returned, and what it has missed.
@@ -96,11 +105,11 @@ func queryTag(x *index, step int) Tag {
 	e := x.events[step]
 	tag := Tag{step, TagStatement, label("statement-got", commandName(e), sentence.Reply(e))}
 	locks := e.Request().Detail == trace.DetailLocking && e.Effect == trace.EffectDone
-	switch v := keptFrom(x, e); {
-	case v != nil && locks:
-		tag.Kind, tag.Label = TagResult, label("locks-and", label("keeps", v.Name, v.Value))
-	case v != nil:
-		tag.Kind, tag.Label = TagResult, label("keeps", v.Name, v.Value)
+	switch kept := keptFrom(x, e); {
+	case len(kept) > 0 && locks:
+		tag.Kind, tag.Label = TagResult, label("locks-and", keptLabel(kept))
+	case len(kept) > 0:
+		tag.Kind, tag.Label = TagResult, keptLabel(kept)
 	case locks:
 		tag.Label = label("locks-rows")
 	}
@@ -112,15 +121,24 @@ func queryTag(x *index, step int) Tag {
 	return tag
 }
 
-// keptFrom returns the variable that keeps the answer of the statement that e executes, or nil.
-func keptFrom(x *index, e *trace.Event) *trace.Variable {
+// keptLabel lists one or more variables with their values.
+func keptLabel(kept []trace.Variable) sentence.Phrase {
+	first := label("keeps", kept[0].Name, kept[0].Value)
+	if len(kept) == 1 {
+		return first
+	}
+	return label("keeps-more", first, keptLabel(kept[1:]))
+}
+
+// keptFrom returns the variables that keep the answer of the statement that e executes.
+func keptFrom(x *index, e *trace.Event) []trace.Variable {
 	received := x.partOf(e.Msg, trace.KindReceive)
 	if received == 0 || e.Request().Learned != trace.LearnedReply {
 		return nil
 	}
 	for _, next := range x.events[received:] {
 		if next.Actor == e.Peer && next.Kind == trace.KindReturn {
-			return next.Kept
+			return next.AllKept()
 		}
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -68,13 +69,25 @@ func (b *builder) end() {
 	if timeout, ok := b.TimedOut(b.e); ok {
 		b.say("Its timeout of %s has passed.", "%s 的等待时限已到。", timeout)
 	}
-	switch v := b.e.Kept; {
-	case v == nil:
-	case v.Value == trace.Null:
-		b.say("Without a value for %s, it returns early.", "%s 没有取到值，于是提前返回。", v.Name)
+	b.kept()
+}
+
+// kept words the variables that an action has set. After a statement, NULL alone does not end the client's steps.
+func (b *builder) kept() {
+	switch all := b.e.AllKept(); {
+	case len(all) == 0:
+	case len(all) > 1:
+		b.say("%s now has %s.", "%s 现在的变量是 %s。", b.e.Actor, Assignments(all))
+	case all[0].Value == trace.Null && !verbs.Has(b.e.Act().Verb, verbs.SQL):
+		b.say("Without a value for %s, it returns early.", "%s 没有取到值，于是提前返回。", all[0].Name)
 	default:
-		b.say("%s's variable %s is now %s.", "%s 的变量 %s 现在是 %s。", b.e.Actor, v.Name, v.Value)
+		b.say("%s's variable %s is now %s.", "%s 的变量 %s 现在是 %s。", b.e.Actor, all[0].Name, all[0].Value)
 	}
+}
+
+// Assignments lists variables with their values, as in "status = 'new', amount = 5".
+func Assignments(variables []trace.Variable) string {
+	return strings.Join(slicex.Map(variables, trace.Variable.String), ", ")
 }
 
 // grantFacts lists the facts of grants, and whether their third argument is a token.

@@ -63,6 +63,8 @@ var phrases = phrasebook{
 	"statement-got":   {{"%s → %s", "%s → %s"}, {"%[1]s", "%[1]s"}},
 	"statement-fails": {{"%s fails: %s", "%s 失败：%s"}, {"%[1]s fails", "%[1]s 失败"}},
 	"keeps":           {{"%s = %s", "%s = %s"}},
+	"keeps-more":      {{"%s, %s", "%s，%s"}, {"%[1]s, …", "%[1]s，…"}},
+	"statement-sets":  {{"%s → %s", "%s → %s"}, {"%[1]s", "%[1]s"}},
 	"locks-rows":      {{"locking read", "加锁读"}, {"locks", "加锁"}},
 	"locks-and":       {{"locks, %s", "加锁读，%s"}, {"%s", "%s"}},
 	"takes-snapshot":  {{"%s takes the snapshot", "%s 建立快照"}, {"takes the snapshot", "建立快照"}, {"snapshot", "快照"}},

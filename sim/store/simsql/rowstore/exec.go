@@ -75,7 +75,7 @@ func (r *running) doubt(instead, format string, args ...any) {
 // doubtNull is like doubt, but blames a variable in e that is NULL. Without one it does nothing.
 func (r *running) doubtNull(e *expr, consequence string) {
 	if name := e.nullVariable(); name != "" {
-		instead := fmt.Sprintf(`a query that finds no row gives NULL; begin the step with "if %s …", which skips it then`, name)
+		instead := fmt.Sprintf(`a query that finds no row gives NULL; begin the step with "if %s IS NOT NULL"`, name)
 		r.doubt(instead, "$%s is NULL, so %s", name, consequence)
 	}
 }

@@ -71,7 +71,9 @@ func (r *running) cut(a *simsql.Answer, found []hit) {
 		}
 		return false
 	}
-	a.AnyFirst = len(found) > 0 && differsFromTie(0, 1)
+	for n := len(r.st.exprs); n > 0 && len(found) > 0 && differsFromTie(0, n); n-- {
+		a.OpenColumn = n
+	}
 	if n := int(r.st.limit); 0 <= n && n < len(found) {
 		if n > 0 && r.compareRows(found[n-1], found[n]) == 0 && differsFromTie(n, len(r.st.exprs)) {
 			r.doubt(orderByKey, limitIsOpen)
