@@ -27,6 +27,7 @@ func FuzzParse(f *testing.F) {
 	for _, steps := range []string{
 		"a, b = SELECT 1, 2; if a IS NULL stop; if b is not null c,d=SELECT $a, $b or-continue",
 		"a, , = SELECT 1", "a，b＝SELECT 1; if a IS NOT", "a = try; if a == nil a, a = COMMIT",
+		"a = SELECT b[:a], c::a; SELECT (:a",
 	} {
 		f.Add(withSQL + "client A: " + steps)
 	}

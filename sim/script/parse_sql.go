@@ -106,6 +106,7 @@ func (c *cursor) sql() Word {
 		return Word{}
 	}
 	c.next()
+	c.noNamedPlaceholder(t)
 	for _, part := range sqltext.Tokens(t.text) {
 		switch name := part.Text[1:]; {
 		case part.Kind == sqltext.Placeholder && name != "", part.Kind == sqltext.Variable && name == "":

@@ -111,6 +111,10 @@ func TestParse_mistakesInSQL(t *testing.T) {
 		"client A: SELECT 1\n   + $n":                           `3:6: unknown parameter "n", and no earlier step sets it`,
 		"client A: " + strings.Repeat("BEGIN;", 100_000):        "2:1: more than 50 statements",
 		"client A: SELECT $1":                                   "2:18: write a value, a $variable or a $parameter in place of $1",
+		"client A: n = SELECT 1; UPDATE t SET m = m - :n":       "2:46: write $n in place of :n",
+		"client A: n = SELECT 1; SELECT ARRAY[:n]":              "2:38: write $n in place of :n",
+		"param id=7\nclient A: SELECT 1 WHERE id=:id::int":      "3:29: write $id in place of :id",
+		"client A: SELECT 1\n  LIMIT :most\nparam most=1":       "3:9: write a value in place of :most, or $most for",
 		"client A: SELECT $i":                                   "2:18: $i is the number of a group's member",
 		"client A: n = BEGIN":                                   "2:15: BEGIN has no result",
 		"client A: a, b, a = SELECT 1, 2, 3":                    `2:17: "a" is named twice`,
@@ -136,6 +140,15 @@ func TestParse_mistakesInSQL(t *testing.T) {
 		if got := mistakes(t, withSQL+text); len(got) != 1 || !strings.HasPrefix(got[0], want) {
 			t.Errorf("%.80q: got %q, want %s", text, got, want)
 		}
+	}
+}
+
+func TestParse_colonsThatAreNoPlaceholders(t *testing.T) {
+	for _, statement := range []string{
+		"SELECT 1::n", "SELECT a[1:n], a[:n], a[$n :n], a[(1):n], a[b[1]:n], a[m:n]", `SELECT ':n', ":n" /* :n */`,
+		"SET @a:=n, @b :=n", "SELECT JSON_OBJECT('a':n, k :n)", "CREATE PROCEDURE p() n:LOOP LEAVE n", "SELECT 1 -- :n",
+	} {
+		mustParse(t, withSQL+"client A: n = SELECT 1; "+statement)
 	}
 }
 
