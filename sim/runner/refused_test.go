@@ -40,7 +40,7 @@ func TestRun_refusesPayoutAtOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err = runAll(t, string(text))
-	wantLines(t, err, ":5:…a foreign key: drop each REFERENCES", ":20:…INSERT …SELECT: read each value into a variable…(also on lines 30, 40)")
+	wantLines(t, err, ":5:…a foreign key: drop each REFERENCES", ":20:…INSERT …SELECT: read the values first…(also on lines 30, 40)")
 	if strings.Contains(err.Error(), "--database") {
 		t.Errorf("a puzzle is sent to a server: %v", err)
 	}

@@ -127,7 +127,7 @@ func (b binder) typeOf(e *expr) valueType {
 		}
 		return e.args[0].typ
 	case "||":
-		unsupported(e.at, constantOrMember+"; for a condition, write OR", "the operator ||")
+		unsupported(e.at, asConstant+"; for a condition, write OR", "the operator ||")
 	default:
 		for i, arg := range e.args {
 			needKind(arg.at, arg.typ, functions[e.op].takes[i])
@@ -328,7 +328,7 @@ func (b binder) checkValue(e *expr, place int) {
 		e.value = strconv.FormatInt(n, 10)
 		e.typ = b.db.literalType(e.at, e.value)
 	case c.typ.kind == other && e.typ.kind != null:
-		unsupported(e.at, otherValue(c), "a value for the column %s of type %s", c.name, c.typ.name)
+		unsupported(e.at, b.otherValue(place), "a value for the column %s of type %s", c.name, c.typ.name)
 	default:
 		needKind(e.at, e.typ, c.typ.kind)
 	}

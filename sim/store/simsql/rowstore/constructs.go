@@ -56,7 +56,7 @@ var constructs = []construct{
 	{"IS DISTINCT FROM", "", "write <>, and test IS NULL beside it"},
 	{"IS NOT DISTINCT FROM", "", "write =, and test IS NULL beside it"},
 	{"CASE", "", twoSteps},
-	{"::", "a cast with ::", leaveOut},
+	{"::", "a cast with ::", "leave it out, and write a number without quotes"},
 
 	{"RETURNING", "", `read the value with a SELECT in the same transaction; "n = UPDATE …" keeps the number of changed rows`},
 	{"INSERT IGNORE", "", "write INSERT … or-continue"},

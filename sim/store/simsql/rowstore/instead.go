@@ -24,7 +24,9 @@ const (
 	otherLevel   = "use READ COMMITTED or REPEATABLE READ"
 	forUpdate    = "write FOR UPDATE, if no two readers need the row at once"
 
-	constantOrMember = "write its result as a constant, or $i alone, without quotes, for a value that differs between the clients of a group"
+	// $i is an integer, so it cannot replace a text that is compared, or that names a lock.
+	ownLine    = `give each client a "client" line of its own`
+	asConstant = "write its result as a constant; if that differs between the clients of a group, " + ownLine
 )
 
 // otherVerb has the advice for statements that the model lacks, by their first word.
@@ -43,7 +45,7 @@ var otherVerb = map[string]string{
 var otherKind = map[kind]string{
 	integer: "write a whole number without quotes, or change the column's type",
 	decimal: "write a number without quotes, such as 12.50",
-	text:    "put a constant in single quotes; for $i or a variable, make the column a BIGINT",
+	text:    "put a constant in single quotes; for $i or a variable, make the column a BIGINT, or " + ownLine,
 	boolean: "write TRUE, FALSE or a comparison",
 }
 
@@ -59,11 +61,20 @@ func otherType(c column) string {
 }
 
 // otherValue returns the advice for writing such a column.
-func otherValue(c column) string {
-	if slices.Contains(timeTypes, c.typ.name) {
+func (b binder) otherValue(place int) string {
+	c := b.st.table.columns[place]
+	if slices.Contains(timeTypes, c.typ.name) && !b.ordersLocks(place) {
 		return "store now() or NULL"
 	}
 	return otherType(c)
+}
+
+// otherThanNow returns the advice for now() in a column that is no time.
+func otherThanNow(c column) string {
+	if c.typ.kind == other { // it takes no constant either
+		return "make the column a TIMESTAMP"
+	}
+	return "store a constant, or make the column a TIMESTAMP"
 }
 
 // otherFunction returns the advice for a function that the model lacks. Its name is in capitals.
@@ -82,9 +93,13 @@ func (db *DB) otherFunction(name string) string {
 	case name == "IF", name == "GREATEST", name == "LEAST":
 		return twoSteps
 	case name == "LAST_INSERT_ID", name == "LASTVAL", name == "NEXTVAL", name == "CURRVAL":
-		return "give the row a constant id, or $i in a group of clients"
+		return "make the id a plain BIGINT, and give the row a constant id, or $i in a group of clients"
+	case strings.Contains(name, "UUID"): // a column of that type takes no constant
+		return "make the column a BIGINT, and write a constant, or $i in a group of clients"
+	case strings.HasSuffix(name, "SLEEP"):
+		return `write a step such as "work 1s"`
 	}
-	return constantOrMember
+	return asConstant
 }
 
 // otherWord returns the advice for the next token, which the model does not expect.

@@ -46,15 +46,19 @@ func (p *parser) takeFractionDigits() bool {
 // checkNow refuses now() for a column that is no time, or whose order InnoDB's locks would follow.
 // No unique key has such a column.
 func (b binder) checkNow(e *expr, place int) {
-	t := b.st.table
-	c := t.columns[place]
+	c := b.st.table.columns[place]
 	if c.typ.kind != null && !slices.Contains(timeTypes, c.typ.name) {
-		unsupported(e.at, "store a constant, or make the column a TIMESTAMP", "now() for the column %s of type %s", c.name, c.typ.name)
+		unsupported(e.at, otherThanNow(c), "now() for the column %s of type %s", c.name, c.typ.name)
 	}
-	hasColumn := func(ix *index) bool { return slices.Contains(ix.columns, place) }
-	if b.db.innodb() && slices.ContainsFunc(t.indexes, hasColumn) {
+	if b.ordersLocks(place) {
 		unsupported(e.at, "take the column out of that key", "now() for the column %s, which is in a key", c.name)
 	}
+}
+
+// ordersLocks reports whether InnoDB's locks follow the order of a column, because it is in a key.
+func (b binder) ordersLocks(place int) bool {
+	hasColumn := func(ix *index) bool { return slices.Contains(ix.columns, place) }
+	return b.db.innodb() && slices.ContainsFunc(b.st.table.indexes, hasColumn)
 }
 
 // hasUnknownOrder reports whether an index has a column that gets values which the model does not know.

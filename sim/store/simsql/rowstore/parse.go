@@ -271,7 +271,7 @@ func (p *parser) insert(st *statement) {
 		columns = p.columnsOf(t)
 	}
 	if p.sees("SELECT") || p.sees("(", "SELECT") {
-		unsupported(p.peek().At, `read each value into a variable first, as in "n = SELECT …", and write VALUES ($n)`, "INSERT … SELECT")
+		unsupported(p.peek().At, `read the values first, as in "a, b = SELECT …", and write VALUES ($a, $b)`, "INSERT … SELECT")
 	}
 	p.need("VALUES")
 	p.each(func() { st.rows = append(st.rows, p.row(t, columns)) })
