@@ -23,11 +23,19 @@ incidents:
         - 让订单 7 开出两张发票。
     keywords:
       - "@Transactional, lock released before the transaction commits, duplicate invoice, billed twice"
+      - Spring service method, Redis lock, Redisson, synchronized, Django atomic block, unlock in finally, database commit
+      - duplicate rows, duplicate orders, two records, check if exists then insert, uncommitted row
       - 解锁后才提交, 锁在事务里, 事务未提交锁已释放, 重复开票
+      - 声明式事务, 锁失效, 重复下单, 重复插入, 重复数据, 重复记录, 两条数据, 先查后插, 一人一单
     also-asked:
       - "@Transactional unlock before commit"
       - The lock is released in finally before the transaction is committed
+      - The unlock happens before the database commit
+      - A Redis lock in a Spring @Transactional method still lets duplicate rows be inserted
+      - The second request gets the lock, but does not see the row that the first one inserted
       - 事务还没提交就释放了锁
+      - 事务方法里加了 Redis 锁，还是插入了重复数据
+      - 第二个线程拿到锁后，查不到第一个线程插入的数据
 
   - id: incidents/check-before-lock
     title: [A check before the lock, 加锁之前做检查]

@@ -204,17 +204,22 @@ func TestFind_librariesAndErrors(t *testing.T) {
 func TestFind_incidents(t *testing.T) {
 	x := mustEmbedded(t)
 	for query, want := range map[string]string{
-		"@Transactional unlock before commit":               "unlock-before-commit",
-		"lock released before transaction committed":        "unlock-before-commit",
-		"事务提交前释放锁":                                          "unlock-before-commit",
-		"check outside of the lock":                         "check-before-lock",
-		"支付回调重复入账":                                          "check-before-lock",
-		"stale read after acquiring lock, repeatable read":  "snapshot-before-lock",
-		"可重复读 加锁后读到旧数据":                                     "snapshot-before-lock",
-		"pg_advisory_unlock current transaction is aborted": "unlock-in-aborted",
-		"事务报错后咨询锁没释放":                                       "unlock-in-aborted",
-		"select for update subquery stale":                  "count-while-locking",
-		"for update 子查询":                                    "count-while-locking",
+		"@Transactional unlock before commit":                                   "unlock-before-commit",
+		"lock released before transaction committed":                            "unlock-before-commit",
+		"事务提交前释放锁":                                                              "unlock-before-commit",
+		"Spring service unlocks Redisson in finally, and we get duplicate rows": "unlock-before-commit",
+		"check if exists then insert under redis lock still creates duplicates": "unlock-before-commit",
+		"synchronized with @Transactional not working, two records saved":       "unlock-before-commit",
+		"@Transactional 和 Redisson 一起用，锁失效，出现重复记录":                              "unlock-before-commit",
+		"先查后插加了锁仍然有两条数据":                                                        "unlock-before-commit",
+		"check outside of the lock":                                             "check-before-lock",
+		"支付回调重复入账":                                                              "check-before-lock",
+		"stale read after acquiring lock, repeatable read":                      "snapshot-before-lock",
+		"可重复读 加锁后读到旧数据":                                                         "snapshot-before-lock",
+		"pg_advisory_unlock current transaction is aborted":                     "unlock-in-aborted",
+		"事务报错后咨询锁没释放":                                                           "unlock-in-aborted",
+		"select for update subquery stale":                                      "count-while-locking",
+		"for update 子查询":                                                        "count-while-locking",
 	} {
 		if got := firstIDs(x, query); !slices.Contains(got, "incidents/"+want) {
 			t.Errorf("%q finds %v, want %s", query, got, want)
