@@ -103,7 +103,7 @@ func (h *history) add(p *position, e *trace.Event, d doing) {
 			}
 		}
 		for _, v := range e.AllKept() {
-			h.told[i] = append(h.told[i], v.Value+";"...)
+			h.told[i] = fmt.Appendf(h.told[i], "%s%q;", v.Value, v.Uncut)
 		}
 	case e.Kind == trace.KindCall && callsLock(d.Step) && h.lost[i]: // the call's result can say so
 		h.step[i] = append(h.step[i], "lost;"...)

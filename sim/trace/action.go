@@ -19,6 +19,8 @@ type Action struct {
 type Variable struct {
 	Name  string `json:"name"`
 	Value string `json:"value"` // a number, a text in single quotes, or [Null]
+	// Uncut is the whole text if Value shows only its beginning. Records do not store it.
+	Uncut string `json:"-"`
 }
 
 // Null is the value of a variable whose step has failed, has found no row, or has read a NULL.

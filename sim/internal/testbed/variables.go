@@ -71,7 +71,12 @@ func (c *Client) keep(s *Step, err error) (kept []trace.Variable) {
 
 // show returns a variable in the form of a trace.
 func (c *Client) show(name string) *trace.Variable {
-	return &trace.Variable{Name: name, Value: simsql.Value(c.variables[name].value)}
+	value := c.variables[name].value
+	shown := &trace.Variable{Name: name, Value: simsql.Value(value)}
+	if text, ok := value.(string); ok && strings.HasSuffix(shown.Value, "…'") {
+		shown.Uncut = text
+	}
+	return shown
 }
 
 // valueOf returns the value of a number, a text in quotes or a $variable.
