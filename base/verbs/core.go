@@ -30,7 +30,7 @@ var (
 		Summary: "wait for the lock, at most for `timeout`. `on` names a lock other than the first. `ttl` sets this " +
 			"lease's time to live; `lease` does too, but without renewal. `read` and `write` choose the mode of a " +
 			"read-write lock. If the client does not get the lock, `or-continue` runs its steps without the lock, " +
-			"and `or-stop` skips all of them except the `release` of a lock that it already holds",
+			"and `or-stop` skips all its remaining steps except the `release` of a lock that it already holds",
 		Example:     "acquire ttl=5s timeout=1s",
 		Plan:        i18n.New("lock", "加锁"),
 		Begins:      Forms{{"asks for %s", "请求获取 %s"}, {"asks", "抢锁"}},
@@ -125,7 +125,8 @@ var (
 		Label:   true,
 		Summary: "work under the lock. TEXT names the work in pictures and sentences. With `until-lost`, the work " +
 			"stops and fails when the lease ends. With `fail`, it fails after D, and the client continues with " +
-			"its next step. With `per-file`, it copies files that each take this long, and stops only between two",
+			"its next step. With `per-file`, the work is to copy files that each take this long, and it can stop " +
+			"only between two files",
 		Example:     "work 400ms until-lost",
 		Plan:        i18n.New("work %s", "执行业务 %s"),
 		Begins:      Forms{{"starts %s of work", "开始执行业务，耗时 %s"}, {"works %s", "执行 %s"}, {"works", "执行"}},
