@@ -41,7 +41,7 @@ func TestRun_refusesPayoutAtOnce(t *testing.T) {
 	}
 	_, err = runAll(t, string(text))
 	wantLines(t, err, "--database postgres://",
-":5:…a foreign key: drop each REFERENCES", ":20:…INSERT …SELECT: read each value into a variable…(also on lines 30, 40)")
+		":5:…a foreign key: drop each REFERENCES", ":20:…INSERT …SELECT: read the values first…(also on lines 30, 40)")
 	followed := strings.NewReplacer(" REFERENCES settlements(id)", "",
 		"INSERT INTO payouts (settlement_id, amount) SELECT id, amount FROM settlements WHERE id = 881",
 		"due = SELECT amount FROM settlements WHERE id = 881; INSERT INTO payouts (settlement_id, amount) VALUES (881, $due)")

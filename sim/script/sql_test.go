@@ -30,23 +30,25 @@ func statementsOf(s *Scenario) (out []string) {
 const withSQL = "store redis mysql\n"
 
 var pastedSQL = map[string][]string{
-	"client A: begin; Select 1;COMMIT;":                                 {"begin", "Select 1", "COMMIT"},
-	"client A: SELECT ' #;，$x--' , `a;b`  # note":                       {"SELECT ' #;，$x--' , `a;b`"},
-	"client A: SELECT 1 -- it's; not\n  FROM t -- end":                  {"SELECT 1 -- it's; not\n  FROM t"},
-	"client A:\n  UPDATE t SET\n   title = 'a\n\nb';\n  release":        {"UPDATE t SET\n   title = 'a\n\nb'"},
-	"client A:\n\tSELECT 1\n\t\tFROM t\n\t\t;\n\t-- c\n\tCOMMIT":        {"SELECT 1\n\t\tFROM t", "COMMIT"},
-	"client A:\n  select\n    a\n  from\n    t\n  where b;\n  try":      {"select\n    a\n  from\n    t\n  where b"},
-	"client A: SELECT\n 1; SELECT 2":                                    {"SELECT\n 1", "SELECT 2"},
-	"client A: SELECT 1\n FROM t; SELECT 2":                             {"SELECT 1\n FROM t", "SELECT 2"},
-	"client A: at 1s n = SELECT 1; if n = 'a; b' SELECT $n or-continue": {"SELECT 1", "SELECT $n"},
-	"client A：BEGIN；n＝SELECT\u00a01；COMMIT":                             {"BEGIN", "SELECT\u00a01", "COMMIT"},
-	`client A: work 1s "a; select"; SELECT 'work 1s "'`:                 {`SELECT 'work 1s "'`},
-	"client A: RELEASE SAVEPOINT s; release; lock table t":              {"RELEASE SAVEPOINT s", "lock table t"},
-	"  client A: COMMIT;\n  check mutual-exclusion\n  client B: try":    {"COMMIT"},
-	"client A: begin = try; set = SELECT 1; if set = 1 enter don't":     {"SELECT 1"},
-	"sql CREATE TABLE t (\ntitle TEXT,\n  check (1)\n);\nclient A: try": {"CREATE TABLE t (\ntitle TEXT,\n  check (1)\n)"},
-	"sql -- c\n  DO $$ a; b $$ when variant=default\nclient A: try":     {"DO $$ a; b $$"},
-	"rule r <= 1:\n  SELECT a #> b\n  FROM t; -- c\nclient A: try":      {"SELECT a #> b\n  FROM t"},
+	"client A: begin; Select 1;COMMIT;":                                          {"begin", "Select 1", "COMMIT"},
+	"client A: SELECT ' #;，$x--' , `a;b`  # note":                                {"SELECT ' #;，$x--' , `a;b`"},
+	"client A: SELECT 1 -- it's; not\n  FROM t -- end":                           {"SELECT 1 -- it's; not\n  FROM t"},
+	"client A:\n  UPDATE t SET\n   title = 'a\n\nb';\n  release":                 {"UPDATE t SET\n   title = 'a\n\nb'"},
+	"client A:\n\tSELECT 1\n\t\tFROM t\n\t\t;\n\t-- c\n\tCOMMIT":                 {"SELECT 1\n\t\tFROM t", "COMMIT"},
+	"client A:\n  select\n    a\n  from\n    t\n  where b;\n  try":               {"select\n    a\n  from\n    t\n  where b"},
+	"client A: SELECT\n 1; SELECT 2":                                             {"SELECT\n 1", "SELECT 2"},
+	"client A: SELECT 1\n FROM t; SELECT 2":                                      {"SELECT 1\n FROM t", "SELECT 2"},
+	"client A: at 1s n = SELECT 1; if n = 'a; b' SELECT $n or-continue":          {"SELECT 1", "SELECT $n"},
+	"client A：BEGIN；n＝SELECT\u00a01；COMMIT":                                      {"BEGIN", "SELECT\u00a01", "COMMIT"},
+	`client A: work 1s "a; select"; SELECT 'work 1s "'`:                          {`SELECT 'work 1s "'`},
+	"client A: RELEASE SAVEPOINT s; release; lock table t":                       {"RELEASE SAVEPOINT s", "lock table t"},
+	"  client A: COMMIT;\n  check mutual-exclusion\n  client B: try":             {"COMMIT"},
+	"client A: begin = try; set = SELECT 1; if set = 1 enter don't":              {"SELECT 1"},
+	"client A: a, b = SELECT 1, 2; if a IS NOT NULL SELECT ';'":                  {"SELECT 1, 2", "SELECT ';'"},
+	"client A:\n  a = try;\n  if a is null a,b = DELETE FROM t\n    RETURNING *": {"DELETE FROM t\n    RETURNING *"},
+	"sql CREATE TABLE t (\ntitle TEXT,\n  check (1)\n);\nclient A: try":          {"CREATE TABLE t (\ntitle TEXT,\n  check (1)\n)"},
+	"sql -- c\n  DO $$ a; b $$ when variant=default\nclient A: try":              {"DO $$ a; b $$"},
+	"rule r <= 1:\n  SELECT a #> b\n  FROM t; -- c\nclient A: try":               {"SELECT a #> b\n  FROM t"},
 }
 
 func TestParse_pastedSQL(t *testing.T) {
@@ -109,8 +111,17 @@ func TestParse_mistakesInSQL(t *testing.T) {
 		"client A: SELECT 1\n   + $n":                           `3:6: unknown parameter "n", and no earlier step sets it`,
 		"client A: " + strings.Repeat("BEGIN;", 100_000):        "2:1: more than 50 statements",
 		"client A: SELECT $1":                                   "2:18: write a value, a $variable or a $parameter in place of $1",
+		"client A: n = SELECT 1; UPDATE t SET m = m - :n":       "2:46: write $n in place of :n",
+		"client A: n = SELECT 1; SELECT ARRAY[:n]":              "2:38: write $n in place of :n",
+		"param id=7\nclient A: SELECT 1 WHERE id=:id::int":      "3:29: write $id in place of :id",
+		"client A: SELECT 1\n  LIMIT :most\nparam most=1":       "3:9: write a value in place of :most, or $most for",
 		"client A: SELECT $i":                                   "2:18: $i is the number of a group's member",
 		"client A: n = BEGIN":                                   "2:15: BEGIN has no result",
+		"client A: a, b, a = SELECT 1, 2, 3":                    `2:17: "a" is named twice`,
+		"client A: a, b = UPDATE t SET s = 'x RETURNING y'":     "2:14: UPDATE without RETURNING has only one result",
+		"client A: a, b = COMMIT":                               "2:18: COMMIT has no result",
+		"client A: a, $b = SELECT 1, 2":                         "2:14: a variable is set without its $",
+		"client A: a, ttl = SELECT 1, 2":                        `2:14: "ttl" is a parameter`,
 		"client A: COMMIT or-stop":                              `2:18: unknown word after a statement "or-stop"`,
 		"client A:\n  BEGIN\n  acquire;\n  COMMIT":              `4:1: if this is a new step`,
 		"client A: aquire; COMMIT":                              `2:11: unknown verb "aquire": did you mean "acquire"?`,
@@ -129,6 +140,15 @@ func TestParse_mistakesInSQL(t *testing.T) {
 		if got := mistakes(t, withSQL+text); len(got) != 1 || !strings.HasPrefix(got[0], want) {
 			t.Errorf("%.80q: got %q, want %s", text, got, want)
 		}
+	}
+}
+
+func TestParse_colonsThatAreNoPlaceholders(t *testing.T) {
+	for _, statement := range []string{
+		"SELECT 1::n", "SELECT a[1:n], a[:n], a[$n :n], a[(1):n], a[b[1]:n], a[m:n]", `SELECT ':n', ":n" /* :n */`,
+		"SET @a:=n, @b :=n", "SELECT JSON_OBJECT('a':n, k :n)", "CREATE PROCEDURE p() n:LOOP LEAVE n", "SELECT 1 -- :n",
+	} {
+		mustParse(t, withSQL+"client A: n = SELECT 1; "+statement)
 	}
 }
 
