@@ -9,6 +9,7 @@ import (
 )
 
 // Cause is what a run shows about why a rule has broken. It is zero if the run shows nothing that we can name.
+// The run of a real database shows less, so it may have no cause where that of the built-in one has.
 type Cause struct {
 	// At most one of these says why no lock has kept the clients apart.
 	Deadlock []*trace.Event // the requests of two statements that wait for each other; the first one fails
@@ -113,10 +114,8 @@ func rivalOf(t *trace.Trace, write *trace.Event) string {
 // locked a row, so it counts as a lock.
 func writesUnlocked(t *trace.Trace, read *trace.Event) bool {
 	first := First(t, func(e *trace.Event) bool {
-		op := e.Request()
-		asks := isCall(e) && verbs.Has(e.Act().Verb, verbs.Asks|verbs.Wraps)
-		mayLock := op.Purpose == trace.PurposeTake || op.Purpose == trace.PurposeWrite || op.Detail == trace.DetailLocking
-		return Client(e) == read.Peer && (asks || e.Kind == trace.KindExec && mayLock)
+		writes := e.Kind == trace.KindExec && e.Request().Purpose == trace.PurposeWrite
+		return Client(e) == read.Peer && (writes || mayLock(e))
 	})
 	return first != nil && first.Step > read.Step && first.Request().Purpose == trace.PurposeWrite
 }

@@ -62,6 +62,9 @@ type Loss struct {
 	Client string
 	Event  *trace.Event
 	Taker  string // the next client to get the lock before the rule breaks, or ""
+
+	Frozen   bool // the client is paused when its lease runs out
+	Watchdog bool // the run shows that the frozen client renews its lease by itself
 }
 
 // Expired reports whether the lock's time has run out.
@@ -73,7 +76,7 @@ func expires(e *trace.Event) bool {
 }
 
 // lossBefore returns the loss of a lock that has led to a violation. It has led to wrong data only if another client
-// has taken the lock, and the loser has used the data afterwards.
+// has taken the lock, and the loser has used the data afterwards or has left its writes half done.
 func lossBefore(t *trace.Trace, broken *trace.Event) *Loss {
 	l := &Loss{}
 	l.Client, l.Event = FirstLoss(t, broken.Step)
@@ -96,10 +99,31 @@ func lossBefore(t *trace.Trace, broken *trace.Event) *Loss {
 	}
 	last := LastOf(t, l.Client, broken.Step, RunsStep)
 	usesData := last != nil && last.Step > l.Event.Step
-	if isAboutData(broken) && (l.Taker == "" || !usesData) {
+	if isAboutData(broken) && (l.Taker == "" || !usesData && !isHalfDone(t, l.Client, broken.Step)) {
 		return nil
 	}
+	world := t.At(l.Event.Step)
+	loser, _ := world.Actor(l.Client)
+	l.Frozen = l.Expired() && loser.State == trace.StatePaused
+	l.Watchdog = l.Frozen && hasWatchdog(t, l.Client)
 	return l
+}
+
+// isHalfDone reports whether a client has changed data by a step, and stands at another step on the data.
+func isHalfDone(t *trace.Trace, client string, step int) bool {
+	world := t.At(step)
+	a, _ := world.Actor(client)
+	return a.Action != nil && verbs.Has(a.Action.Verb, verbs.SQL|verbs.Reads|verbs.Writes) &&
+		LastOf(t, client, step, ChangesData) != nil
+}
+
+// hasWatchdog reports whether a client sends a renewal, although it has no step that does.
+func hasWatchdog(t *trace.Trace, client string) bool {
+	renews := func(e *trace.Event) bool {
+		return e.Kind == trace.KindSend && e.Request().Purpose == trace.PurposeRenew
+	}
+	byHand := func(e *trace.Event) bool { return isCall(e) && verbs.Has(e.Act().Verb, verbs.Renews) }
+	return LastOf(t, client, t.Len(), renews) != nil && LastOf(t, client, t.Len(), byHand) == nil
 }
 
 // expiryOf returns the expiry that has ended a client's last grant up to a step.

@@ -1,6 +1,8 @@
 package inspect
 
 import (
+	"cmp"
+
 	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -14,19 +16,41 @@ type Safeguard struct {
 	Failure *trace.Event // the return of a step
 	Stop    *trace.Event // the call of a stop whose condition is true
 	Skip    *trace.Event // the return of a statement whose condition is false
+	NoRows  *trace.Event // the execution of a write that changes no row of a table that the other has changed
 
 	// Learned is the return that has set the variable of that condition. Without a setback, it is the first one from
 	// the wait on whose value differs from the other client's.
 	Learned *trace.Event
 }
 
+// Step returns the step at which the safeguard shows best, or 0 if there is none.
+func (s Safeguard) Step() int {
+	if e := cmp.Or(s.Failure, s.NoRows, s.Learned, s.Wait); e != nil {
+		return e.Step
+	}
+	return 0
+}
+
+// Contested reports whether the client has waited for the other one, or has begun before that one's first write.
+// Otherwise the two have only run one after the other.
+func (s Safeguard) Contested(t *trace.Trace) bool {
+	write := First(t, func(e *trace.Event) bool { return ChangesData(e) && e.Peer != s.Client })
+	if s.Wait != nil || write == nil {
+		return s.Step() > 0
+	}
+	return s.Step() > 0 && Last(t, write.Step, func(e *trace.Event) bool { return Executes(e, s.Client) }) != nil
+}
+
 // SafeguardOf returns the safeguard of a run with two clients. It is zero if the run shows none.
 func SafeguardOf(t *trace.Trace) (s Safeguard) {
 	waits := func(e *trace.Event) bool { return waitsForOther(t, e) }
-	last := Last(t, t.Len(), func(e *trace.Event) bool { return fails(e) || stops(e) || skipsStatement(e) })
-	if last == nil {
-		last = Last(t, t.Len(), waits)
+	isSetback := func(e *trace.Event) bool {
+		return fails(e) || stops(e) || skipsStatement(e) && lastSet(t, e.Actor, e.SkippedBy().Name, e.Step) != nil
 	}
+	comesTooLate := func(e *trace.Event) bool {
+		return changesNoRow(e) && OtherBetween(t, t.Event(1), e, changesTargetOf(e)) != nil
+	}
+	last := cmp.Or(Last(t, t.Len(), isSetback), Last(t, t.Len(), comesTooLate), Last(t, t.Len(), waits))
 	if last == nil {
 		return s
 	}
@@ -42,6 +66,8 @@ func SafeguardOf(t *trace.Trace) (s Safeguard) {
 		s.Stop, s.Learned = last, lastSet(t, s.Client, last.Tested.Name, last.Step)
 	case skipsStatement(last):
 		s.Skip, s.Learned = last, lastSet(t, s.Client, last.SkippedBy().Name, last.Step)
+	case changesNoRow(last):
+		s.NoRows = last
 	default:
 		s.Learned = Next(t, last.Step, func(e *trace.Event) bool {
 			if e.Actor != s.Client || e.Kept == nil {
@@ -64,6 +90,10 @@ func stops(e *trace.Event) bool { return e.Tested != nil && verbs.Is(e.Act().Ver
 
 func skipsStatement(e *trace.Event) bool {
 	return e.SkippedBy() != nil && verbs.Has(e.Act().Verb, verbs.SQL)
+}
+
+func changesNoRow(e *trace.Event) bool {
+	return RunsStep(e) && e.Request().Purpose == trace.PurposeWrite && e.Answer().Rows && e.Answer().Count == 0
 }
 
 // lastSet returns the return that has last set a client's variable.

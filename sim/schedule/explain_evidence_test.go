@@ -40,9 +40,12 @@ var claims = map[string]func(x evidence, m []string) bool{
 
 	"@ had not finished when (its lease ran out|it lost its lock)(?:, and @ took the lock)?.": evidence.loss,
 
+	"@ was frozen(, and its watchdog with it| before it had finished). Its lease ran out(?:, and @ took the lock)?.": evidence.frozen,
+
 	"@ did not get the lock, and went on without it.":                              evidence.wentOn,
 	"@ locked a row outside a transaction, so that lock ended with its statement.": evidence.noTransaction,
 	"@ unlocked before its write was committed.":                                   evidence.unlockedEarly,
+	"@ unlocked between its read and its write, and then locked again.":            evidence.unlockedBetween,
 	"@ read before it had the lock.":                                               evidence.readEarly,
 	"@ took its transaction's snapshot before it had the lock.":                    evidence.snapshotEarly,
 	"@'s locking statement took the snapshot first, and then waited for the lock.": evidence.snapshotThenWait,
@@ -68,6 +71,7 @@ func checkCause(t *testing.T, sc *script.Scenario, rule string) string {
 	}
 	said := explain.Cause(inspect.CauseOf(x.run, x.broken)).En
 	x.check(said, claims)
+	x.wantNoNewClaim(said)
 	return said
 }
 
@@ -224,6 +228,7 @@ func (x evidence) deadlock(m []string) bool {
 
 const (
 	locking   = `acquire|try|(\w+ = )?SELECT (GET_LOCK|pg_\w*advisory_(xact_)?lock|.* FOR UPDATE)`
+	reading   = `(\w+ = )?(read|SELECT .* FROM) `
 	unlocking = `release|SELECT (RELEASE_LOCK|pg_advisory_unlock)`
 )
 
@@ -258,6 +263,29 @@ func (x evidence) loss(m []string) bool {
 	return false
 }
 
+// frozen looks for a paused client's lease that runs out. It takes the watchdog from the scenario's parameters.
+func (x evidence) frozen(m []string) bool {
+	client, renews := m[0], x.sc.ParamsOf(&x.sc.Variants[0])["renew"] != "off"
+	for step := 1; step <= x.broken; step++ {
+		before, after := x.run.At(step-1), x.run.At(step)
+		actor, _ := after.Actor(client)
+		for lock, truth := range before.Truth {
+			if truth.Owner == client && after.Truth[lock].Owner != client && actor.State == trace.StatePaused {
+				return x.loss([]string{client, "its lease ran out", m[2]}) && (renews || !strings.Contains(m[1], "watchdog"))
+			}
+		}
+	}
+	return false
+}
+
+func (x evidence) unlockedBetween(m []string) bool {
+	read, again := x.last(m[0], trace.KindCall, reading), x.last(m[0], trace.KindCall, locking)
+	x.broken = again.Step
+	unlock := x.last(m[0], trace.KindCall, unlocking)
+	x.broken = read.Step
+	return x.steps(m[0], trace.KindCall, locking) != nil && read.Step < unlock.Step
+}
+
 func (x evidence) wentOn(m []string) bool {
 	attempt, answer := x.last(m[0], trace.KindReturn, "acquire|try"), x.last(m[0], trace.KindExec, locking)
 	refused := attempt.Step > 0 && attempt.Outcome != "ok" || answer.Reply == "0"
@@ -276,8 +304,8 @@ func (x evidence) unlockedEarly(m []string) bool {
 }
 
 func (x evidence) readEarly(m []string) bool {
-	read := x.last(m[0], trace.KindCall, `(\w+ = )?(read|SELECT .* FROM) `)
-	return 0 < read.Step && read.Step < x.last(m[0], trace.KindCall, locking).Step
+	read, attempts := x.last(m[0], trace.KindCall, reading), x.steps(m[0], trace.KindCall, locking)
+	return 0 < read.Step && attempts != nil && read.Step < attempts[0].Step
 }
 
 func (x evidence) snapshotEarly(m []string) bool {

@@ -114,7 +114,11 @@ client W[2]: `
 			"B got 'n = 1', so it skipped its 'UPDATE'.",
 		"n = UPDATE t SET n = 1 WHERE n = 0; if n = 0 stop": "B changed 0 rows with its 'UPDATE', so it stopped.",
 		"INSERT INTO t VALUES (2, 0)":                       "B's 'INSERT' failed with 'duplicate'.",
-		"UPDATE t SET n = n + 1":                            "",
+		"UPDATE t SET n = 1 WHERE n = 0":                    "B changed 0 rows with its 'UPDATE'.",
+		"id = SELECT id FROM t WHERE n = 0; if id > 0 m = UPDATE t SET n = 1 WHERE n = 0; if m = 1 DELETE FROM t": "B " +
+			"changed 0 rows with its 'UPDATE', so it skipped its 'DELETE'.",
+		"acquire; DELETE FROM t WHERE id = 2; release": "B waited for A at 'acquire'.",
+		"UPDATE t SET n = n + 1":                       "",
 	} {
 		got := checkSafeguard(t, boardsOf(t, parse(t, "own.scn", file+steps))[0])
 		if strings.ReplaceAll(got, "`", "'") != want {

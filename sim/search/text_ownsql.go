@@ -126,6 +126,8 @@ var mistakeAdvice = map[inspect.Mistake]i18n.Text{
 		"%v 在事务之外加行锁，语句一结束锁就释放了。请在它之前加 BEGIN，在写入之后加 COMMIT。"),
 	inspect.UnlocksEarly: i18n.New("%v unlocks before its write is committed. Hold the lock until then.",
 		"%v 在写入提交之前就释放了锁。请一直持锁到提交之后。"),
+	inspect.UnlocksBetween: i18n.New("%v unlocks between its read and its write. Hold the lock for both, or read again.",
+		"%v 在读和写之间释放了锁。请从读到写一直持锁，或重新加锁后再读一次。"),
 	inspect.ReadsBeforeLock: i18n.New("%v reads before it has the lock, and not afterwards. Read under the lock.",
 		"%v 在拿到锁之前读了数据，之后没有再读。请在持锁时读取。"),
 	inspect.SnapshotBeforeLock: i18n.New("%v reads from a snapshot that is older than its lock. Take the lock before the transaction's first query.",

@@ -13,7 +13,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Cause returns a cause in a few sentences, or the zero text if it is zero.
+// Cause returns a cause in a few sentences, or the zero text if it has none that is certain. It leaves out
+// Halfway, Blind and Rival, which only suggest a cause.
 func Cause(c inspect.Cause) i18n.Text {
 	if c.Stale == nil {
 		return lock(c)
@@ -28,7 +29,9 @@ var mistakes = map[inspect.Mistake]i18n.Text{
 	inspect.IgnoresRefusal: i18n.New("%s did not get the lock, and went on without it.", "%s 没有拿到锁，却继续执行。"),
 	inspect.LocksRowBriefly: i18n.New("%s locked a row outside a transaction, so that lock ended with its statement.",
 		"%s 在事务之外加行锁，语句一结束锁就释放了。"),
-	inspect.UnlocksEarly:    i18n.New("%s unlocked before its write was committed.", "%s 在写入提交之前就释放了锁。"),
+	inspect.UnlocksEarly: i18n.New("%s unlocked before its write was committed.", "%s 在写入提交之前就释放了锁。"),
+	inspect.UnlocksBetween: i18n.New("%s unlocked between its read and its write, and then locked again.",
+		"%s 在读和写之间释放了锁，之后才重新加锁。"),
 	inspect.ReadsBeforeLock: i18n.New("%s read before it had the lock.", "%s 在拿到锁之前就读了数据。"),
 	inspect.SnapshotBeforeLock: i18n.New("%s took its transaction's snapshot before it had the lock.",
 		"%s 的事务在拿到锁之前就建立了快照。"),
@@ -61,7 +64,12 @@ func lock(c inspect.Cause) i18n.Text {
 
 func loss(l *inspect.Loss) i18n.Text {
 	lost := i18n.New("%s had not finished when it lost its lock", "%s 还没做完就丢了锁")
-	if l.Expired() {
+	switch {
+	case l.Watchdog:
+		lost = i18n.New("%s was frozen, and its watchdog with it. Its lease ran out", "%s 卡住了，看门狗也跟着停了，锁过期了")
+	case l.Frozen:
+		lost = i18n.New("%s was frozen before it had finished. Its lease ran out", "%s 还没做完就卡住了，锁过期了")
+	case l.Expired():
 		lost = i18n.New("%s had not finished when its lease ran out", "%s 还没做完，锁就过期了")
 	}
 	lost = lost.With(plain(l.Client))

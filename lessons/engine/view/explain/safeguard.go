@@ -28,6 +28,8 @@ func setback(t *trace.Trace, s inspect.Safeguard) i18n.Text {
 	case s.Failure != nil:
 		return i18n.Sprintf("%s's %s failed with %s.", "%s 的 %s 失败了：%s。",
 			client, code(s.Failure.Act().Verb), code(string(s.Failure.Outcome)))
+	case s.NoRows != nil:
+		return i18n.Sprintf("%s.", "%s。", noRows.With(client, code(inspect.StepEnd(t, s.NoRows).Act().Verb)))
 	case s.Learned == nil:
 		return i18n.Text{}
 	case s.Stop != nil:
@@ -38,13 +40,15 @@ func setback(t *trace.Trace, s inspect.Safeguard) i18n.Text {
 	return i18n.Sprintf("%s.", "%s。", learned(t, s))
 }
 
+var noRows = i18n.New("%s changed 0 rows with its %s", "%s 的 %s 影响了 0 行")
+
 func learned(t *trace.Trace, s inspect.Safeguard) i18n.Text {
 	client, kept := plain(s.Client), s.Learned.Kept
 	call := inspect.LastOf(t, s.Client, s.Learned.Step, func(e *trace.Event) bool { return e.Kind == trace.KindCall })
 	exec := inspect.LastOf(t, s.Client, s.Learned.Step, inspect.RunsStep)
 	isWrite := exec != nil && exec.Step > call.Step && exec.Request().Purpose == trace.PurposeWrite
 	if isWrite && exec.Answer().Rows && exec.Answer().Count == 0 {
-		return i18n.Sprintf("%s changed 0 rows with its %s", "%s 的 %s 影响了 0 行", client, code(call.Act().Verb))
+		return noRows.With(client, code(call.Act().Verb))
 	}
 	return i18n.Sprintf("%s got %s", "%s 得到 %s", client, code(kept.Name+" = "+kept.Value))
 }
