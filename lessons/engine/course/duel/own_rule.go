@@ -28,8 +28,8 @@ func ruleInWords(sc *script.Scenario, name string, params map[string]string) i18
 	filled := func(text string) string { return scene.Clean(clientplan.WithParams(clientplan.OneLine(text), params)) }
 	if i := slices.IndexFunc(sc.Rules, func(r script.Rule) bool { return r.Name.Text == name }); i >= 0 {
 		r := sc.Rules[i]
-		return i18n.Sprintf("%s %s %s after every commit", "每次提交之后，%s %s %s",
-			queryInWords(filled(r.Query.Text)), scene.Demand(r.Op), prose.Escape(filled(r.Limit.Text)))
+		return i18n.Sprintf("%s %s after every commit", "每次提交之后，%s %s",
+			queryInWords(filled(r.Query.Text)), scene.Demand(r.Op, prose.Escape(filled(r.Limit.Text))))
 	}
 	words := i18n.Of(func(lang i18n.Lang) string { return syllabus.Rule(name, lang) })
 	for _, r := range sc.Resources {

@@ -46,25 +46,31 @@ func ruleRows(x *index, past *history) (rows []Row) {
 	return rows
 }
 
-// demands word the operators of a rule.
-var demands = map[string]i18n.Text{
-	"<=": i18n.New("must be at most", "最多只能是"),
-	">=": i18n.New("must be at least", "至少应该是"),
-	"<":  i18n.New("must be below", "必须小于"),
-	">":  i18n.New("must be above", "必须大于"),
-	"=":  i18n.New("must be", "必须等于"),
-	"!=": i18n.New("must not be", "不能等于"),
+// bounds word a rule's limit, by its operator.
+var bounds = map[string]i18n.Text{
+	"<=": i18n.New("at most %s", "不超过 %s"),
+	">=": i18n.New("at least %s", "不少于 %s"),
+	"<":  i18n.New("below %s", "小于 %s"),
+	">":  i18n.New("above %s", "大于 %s"),
+	"=":  i18n.New("exactly %s", "等于 %s"),
+	"!=": i18n.New("other than %s", "不等于 %s"),
 }
 
-// Demand words the operator of a scenario's own rule, as in "must be at most".
-func Demand(op string) i18n.Text { return demands[op] }
+var mustBe = i18n.New("must be", "必须")
 
-// ruleHeadline shows the value of the rule that matters most, beside its limit.
+// Demand words the operator and the limit of a scenario's own rule, as in "must be at most 1".
+func Demand(op, limit string) i18n.Text {
+	return i18n.Sprintf("%s %s", "%s%s", mustBe, bounds[op].With(limit))
+}
+
+// ruleHeadline shows the value of the rule that matters most, beside its limit. The limit carries its operator,
+// because a view may drop the labels, or draw them far smaller than the two numbers.
 func ruleHeadline(m moment) Headline {
 	name := m.topic.rule
 	now, broken := m.past.ruleAt(name, m.world.Step)
 	value := Side{Tone: ToneTruth, Label: Plain(name), Value: Plain(now.Value)}
-	demand := Side{Tone: ToneBelief, Label: demands[now.Must], Value: Plain(strconv.FormatInt(now.Number, 10)), Note: blockedNote(m)}
+	limit := bounds[now.Must].With(strconv.FormatInt(now.Number, 10))
+	demand := Side{Tone: ToneBelief, Label: mustBe, Value: limit, Note: blockedNote(m)}
 	h := Headline{Ask: ruleAsk(name)}
 	if broken {
 		h.Tone, value.Tone = ToneWrong, ToneWrong
