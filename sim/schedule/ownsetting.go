@@ -13,15 +13,20 @@ import (
 // ownRules returns Markdown with what a player needs to know about a user's board: its clients, stores and moves.
 func (b *Board) ownRules(sc *script.Scenario) i18n.Text {
 	var clients, work i18n.Text
-	members := sc.Members(b.Variant, b.params)
-	if [2]string{members[0].Name, members[1].Name} != puzzle.Clients {
-		clients = i18n.Sprintf("A is `%s`, and B is `%s`.", "A 是 `%s`，B 是 `%s`。", members[0].Name, members[1].Name)
+	if names := b.clientNames(sc); names != puzzle.Clients {
+		clients = i18n.Sprintf("A is `%s`, and B is `%s`.", "A 是 `%s`，B 是 `%s`。", names[0], names[1])
 	}
 	if b.waits && b.hasStep(hasWork) {
 		work = i18n.New("You decide how long work takes.", "业务执行多久由你决定。")
 	}
 	moves := moveTexts[sc.PuzzleSetting(script.PuzzleMoves)[0]].rules
 	return i18n.Join(i18n.New(" ", ""), clients, b.databaseText(sc), b.lockText(sc), work, moves)
+}
+
+// clientNames returns what a user's file calls A and B.
+func (b *Board) clientNames(sc *script.Scenario) [2]string {
+	members := sc.Members(b.Variant, b.params)
+	return [2]string{members[0].Name, members[1].Name}
 }
 
 func (b *Board) hasStep(matches func(*script.Step) bool) bool {

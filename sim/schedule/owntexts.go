@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -43,13 +44,15 @@ func NotTried(sc *script.Scenario) i18n.Text {
 func (s *Solution) addTexts(sc *script.Scenario) {
 	goal := s.Variants[0].goal()
 	s.Goal = cmp.Or(i18n.Same(sc.PuzzleLine(script.PuzzleGoal).Text), i18n.Sprintf("Break the rule %s.", "让规则 %s 不再成立。", goal))
-	members := sc.Members(s.Variants[0].Variant, s.Variants[0].params)
-	s.Clients = [2]string{members[0].Name, members[1].Name}
+	s.Clients = s.Variants[0].clientNames(sc)
 	s.LeftOut = i18n.Sprintf("Not tried: %s. `lockstep break` searches with more faults.",
 		"本题未覆盖：%s。`lockstep break` 会尝试更多故障。", NotTried(sc))
 	for i, b := range s.Boards {
 		v := s.Variants[i]
 		b.Label, b.Rules = i18n.Same(v.Variant), v.ownRules(sc)
+		if names := v.clientNames(sc); names != puzzle.Clients {
+			b.Names = names
+		}
 		b.Idea = i18n.New("Stop one client partway. What does it hold or rely on there, and what can the other one do meanwhile?",
 			"让一个客户端停在半路：它此时持有什么、依据什么？这期间另一个客户端还能做什么？")
 		b.Verdict = i18n.Sprintf("The shortest order that breaks the rule `%s` has %d moves.",

@@ -32,9 +32,9 @@ var interviewWords = map[string]i18n.Text{
 		"同事请你评审一段 Java 代码。请说说它做了什么，哪里可能出问题，你会怎么改。"),
 	"inJava":   i18n.New("The same steps, in Java:", "同样的步骤，写成 Java 是这样："),
 	"howToFix": i18n.New("How would you correct the method?", "这个方法该怎么改？"),
-	"callMoves": i18n.New("Two clients run the same code, and you decide who goes next. Call each move, and say what you expect from it. "+
+	"callMoves": i18n.New("Two clients run at once, and you decide who goes next. Call each move, and say what you expect from it. "+
 		"You can undo moves. The page does not say when you have reached the goal, so tell us.",
-		"两个客户端在跑同一段代码，谁先走由你决定。请报出每一步，并说说你预期会发生什么。走错了可以撤销。达成目标时页面不会提示，请你自己说出来。"),
+		"两个客户端同时在运行，谁先走由你决定。请报出每一步，并说说你预期会发生什么。走错了可以撤销。达成目标时页面不会提示，请你自己说出来。"),
 
 	// In the guide.
 	"readFirst": i18n.New("Let the candidate read slide %d.", "请候选人先读第 %d 页。"),

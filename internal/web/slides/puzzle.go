@@ -34,7 +34,7 @@ func roomGame(p *agenda.Puzzle, lang i18n.Lang) (*game, error) {
 // bareGame returns a game for an interview. It has a graph, but no hint, verdict or solution.
 func bareGame(p *agenda.Puzzle, graph puzzle.Graph, text string, lang i18n.Lang) (*game, error) {
 	data, err := json.Marshal(runpage.PuzzleData{
-		Puzzle: puzzle.Puzzle{Moves: p.Moves, Boards: []*puzzle.Board{{Graph: graph}}},
+		Puzzle: puzzle.Puzzle{Moves: p.Moves, Boards: []*puzzle.Board{{Graph: graph, Names: p.Boards[0].Names}}},
 		Inputs: map[string]i18n.Text{puzzle.Undo: puzzle.Inputs[puzzle.Undo], puzzle.Restart: puzzle.Inputs[puzzle.Restart]},
 		States: puzzle.States, Empty: puzzle.Empty,
 	})

@@ -53,6 +53,8 @@ type Board struct {
 	Verdict i18n.Text `json:"verdict"` // Markdown: why it breaks, or why it is safe
 	// Rules replaces those of the puzzle. Only the boards of a user's file have it.
 	Rules i18n.Text `json:"rules,omitzero"`
+	// Names has what a user's file calls A and B. It is empty if the file calls them that.
+	Names [2]string `json:"names,omitzero"`
 	// Deadlock is a clause of plain text that names a step which can fail with a deadlock. Only a safe board of a
 	// user's file can have it, and its Verdict contains it.
 	Deadlock i18n.Text `json:"-"`

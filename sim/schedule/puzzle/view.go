@@ -34,6 +34,7 @@ const (
 // Client is a column of the board.
 type Client struct {
 	Name  string
+	Alias string // its name in a user's file, or empty; see [Board.Names]
 	State State
 	Lines []Line
 }
@@ -49,7 +50,7 @@ func (b *Board) ClientsAt(now, before Position) (clients [2]Client) {
 	byTime := b.Columns[now.Columns[0]].Damage+b.Columns[now.Columns[1]].Damage == 0 // the last move gets the blame
 	for i, name := range Clients {
 		column, old := b.Columns[now.Columns[i]], b.Columns[before.Columns[i]].Done
-		c, damage := Client{Name: name, State: column.State}, column.Damage
+		c, damage := Client{Name: name, Alias: b.Names[i], State: column.State}, column.Damage
 		if byTime {
 			damage = len(old) + 1
 		}

@@ -45,7 +45,7 @@ func inPuzzleFile(t *testing.T, text string) *screen.App {
 
 func TestOwnPuzzle_winAndPatch(t *testing.T) {
 	a := inOwnPuzzle(t, "locked: acquire; read n; write n=1; release")
-	screentest.WantSeen(t, a, "Goal: Lose **one** <b>write</b>.", "*store* it", "A is W1")
+	screentest.WantSeen(t, a, "Goal: Lose **one** <b>write</b>.", "*store* it", "A is W1", "(W1)", "(W2)")
 	play(a, "baba")
 	screentest.WantSeen(t, a, "You broke it!")
 	enterUntil(t, a, "Do they hold?")

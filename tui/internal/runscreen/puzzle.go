@@ -112,6 +112,9 @@ func (v *View) column(c puzzle.Client, width int) []cells.Line {
 		look = looks.Bad
 	}
 	head := cells.Line{card.Key(v.Theme, c.Name, looks.Belief), cells.Blank(1)}
+	if c.Alias != "" {
+		head = append(head, cells.Span{Text: "(" + c.Alias + ") ", Look: looks.Belief})
+	}
 	if c.State != "" {
 		head = append(head, cells.Span{Text: puzzle.States[c.State].In(v.Lang) + " ", Look: look})
 	}

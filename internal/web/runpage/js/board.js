@@ -46,7 +46,8 @@ function clientColumn(view, client) {
     next >= 0 && set(line(next, "next"), { "aria-current": "step" }),
     ...later.map((row) => line(row, "later")),
   );
-  const belief = el("p.state", el("b", puzzle.moves[client].key.toUpperCase()), " ", state && say(puzzle.states[state]));
+  const name = el("b", puzzle.moves[client].key.toUpperCase());
+  const belief = el("p.state", name, " ", graph.names && `(${graph.names[client]}) `, state && say(puzzle.states[state]));
   // A column scrolls in a low window, so a keyboard must reach it.
   return set(el(state ? `section.${state}` : "section", belief, steps), { tabindex: 0 });
 }

@@ -7,6 +7,8 @@ interface PuzzleGraph {
   stores: number[][];
   /** Each has the two columns, the stores, 1 for a win, and then the position after each move. */
   positions: number[][];
+  /** What a user's file calls A and B. */
+  names?: string[];
 }
 interface PuzzleBoard extends PuzzleGraph {
   toWin: number[];
