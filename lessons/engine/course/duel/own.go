@@ -36,7 +36,7 @@ func NewOwn(sc *script.Scenario, s *schedule.Solution) *Own {
 	texts := &puzzleTexts{Goal: s.Goal, Sign: ownSign(sc, s.Variants[0].Variant, s.Variants[0].Rules)}
 	r := &rules{id: sc.ID, scenario: sc, file: &file{Puzzle: texts}}
 	for i, v := range s.Variants {
-		r.boards, texts.Boards = append(r.boards, v.Board), append(texts.Boards, ownBoard(sc, s, i))
+		r.boards, texts.Boards = append(r.boards, v.Board), append(texts.Boards, ownBoard(s, i))
 	}
 	return &Own{s, r}
 }
@@ -56,9 +56,12 @@ func (o *Own) Activities(ctx context.Context, texts map[i18n.Lang]catalog.Explan
 	for i, v := range s.Variants[1:] {
 		b := s.Boards[i+1]
 		lines := changedLines(r.scenario, s.Variants[0].Variant, v.Variant)
-		m.Patches = append(m.Patches, catalog.Patch{
-			Label: b.Label, Right: b.Safe(), OnRoute: s.Tempting() == i+1, Verdict: b.Verdict, Lines: lines,
-		})
+		patch := catalog.Patch{Label: b.Label, Right: b.Safe(), Verdict: b.Verdict, Lines: lines}
+		if s.Tempting() == i+1 {
+			patch.Tempting = i18n.Sprintf("The variant %s still breaks, in %d moves.", "改法 %s 还是会出错，最少 %d 步。",
+				v.Variant, len(v.Win))
+		}
+		m.Patches = append(m.Patches, patch)
 	}
 	m.Puzzle = r.catalogPuzzle(s.Puzzle, texts)
 	timeline := m.Puzzle.Timeline
@@ -70,13 +73,11 @@ func (o *Own) Activities(ctx context.Context, texts map[i18n.Lang]catalog.Explan
 		return nil, err
 	}
 	for i, p := range m.Patches { // no screen of the route shows these rounds
-		why, b := m.Rounds[p.LastRound()].Cause, s.Boards[i+1]
-		switch {
-		case why.IsZero():
-		case p.Right:
-			b.Verdict = i18n.Sprintf("%s Under the old attack: %s", "%s再按原来的步骤走：%s", p.Verdict, why)
-		default:
-			b.Verdict = i18n.Sprintf("%s In that order: %s", "%s按那个顺序：%s", p.Verdict, why)
+		if p.Rounds == nil {
+			continue
+		}
+		if why := m.Rounds[p.LastRound()].Cause; !why.IsZero() {
+			s.Boards[i+1].Verdict = r.Puzzle.Boards[i+1].verdict.With(p.Verdict, why)
 		}
 	}
 	return m, nil

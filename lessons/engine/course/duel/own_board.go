@@ -8,33 +8,31 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/explain"
 	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/schedule"
-	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
-	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// ownBoard returns the texts of a user's board. Its round has one stop: where a win breaks the rule, or at the end of
-// the attack that fails.
-func ownBoard(sc *script.Scenario, s *schedule.Solution, index int) board {
+// ownBoard returns the texts of a user's board. The round of a win has one stop, where it breaks the rule. A safe board
+// gets its stop from [rules.heldRound].
+func ownBoard(s *schedule.Solution, index int) board {
 	v := s.Variants[index]
-	rule, members := strings.Join(v.Rules, " and "), sc.Members(v.Variant, sc.ParamsOf(sc.Variant(v.Variant)))
-	names := [2]string{members[0].Name, members[1].Name}
+	rule, names := goalOf(v.Board), s.Boards[index].Names
 	b := board{Variant: v.Variant, Label: s.Boards[index].Label}
-	if names != puzzle.Clients {
+	if names[0] != "" {
 		b.Label = i18n.Sprintf("%s: A is %s, B is %s", "%s：A 是 %s，B 是 %s", b.Label, names[0], names[1])
 	}
 	if v.Win == "" {
-		b.Right, b.Moves, b.round = true, failedAttack(s.Puzzle, index), catalog.HoldRound+"-"+v.Variant
-		b.Stops = []stop{{At: atEnd, Say: i18n.Sprintf("The attack fails, and the rule `%s` holds.",
-			"这次没能复现，规则 `%s` 始终成立。", rule)}}
+		b.Right, b.round = true, catalog.HoldRound+"-"+v.Variant
 		b.explain = func(t *trace.Trace, _ int) i18n.Text { return explain.Safeguard(t) }
 		return b
 	}
 	b.Moves, b.round = v.Win, "patch-breaks-"+v.Variant
+	b.verdict = i18n.New("%s In that order: %s", "%s按那个顺序：%s")
 	b.Stops = []stop{{At: "broken", Say: i18n.Sprintf("This step breaks the rule `%s`.", "这一步违反了规则 `%s`。", rule)}}
 	b.explain = func(t *trace.Trace, step int) i18n.Text { return explain.Cause(inspect.CauseOf(t, step)) }
 	return b
 }
+
+func goalOf(b *schedule.Board) string { return strings.Join(b.Rules, " and ") }
 
 // addCause finds the cause of a round's result, and adds it to the narration of its first stop.
 func (b *board) addCause(round *catalog.Round) {

@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/plain"
 	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -24,6 +25,9 @@ const lastMark = "last"
 
 // atEnd describes the last step of a run.
 const atEnd = "end"
+
+// atSafeguard describes the step at which a fix holds a client back, or else the last one.
+const atSafeguard = "safeguard"
 
 // stopMark names the mark of a round's stop, counted from 0.
 func stopMark(index int) string { return fmt.Sprintf("stop-%d", index+1) }
@@ -120,11 +124,14 @@ func parseAxis(axis []string) (points []catalog.AxisPoint, err error) {
 }
 
 // findStep returns the first step after another that fits a description, or 0. The description is "broken", [atEnd],
-// or an actor, a kind of event, and any further words: the peer, the outcome, the reply, or parts of the
-// text, as in "redis exec A DEL". A time before it, as in "31s B recv", excludes earlier steps.
+// [atSafeguard], or an actor, a kind of event, and any further words: the peer, the outcome, the reply, or parts of
+// the text, as in "redis exec A DEL". A time before it, as in "31s B recv", excludes earlier steps.
 func (r *run) findStep(description string, after int) int {
-	if description == atEnd {
+	switch description {
+	case atEnd:
 		return r.Trace.Len()
+	case atSafeguard:
+		return cmp.Or(inspect.SafeguardOf(r.Trace).Step(), r.Trace.Len())
 	}
 	words := strings.Fields(description)
 	first, _, _ := strings.Cut(description, " ")

@@ -62,6 +62,7 @@ type board struct {
 	// A user's board has these.
 	round   string                                   // the name of its round
 	explain func(t *trace.Trace, step int) i18n.Text // the cause of a violation, or why a safe board has none
+	verdict i18n.Text                                // joins the board's verdict and that cause
 }
 
 // roundName returns the name of a patch's round.
@@ -195,13 +196,19 @@ func (b *builder) addPuzzle(ctx context.Context, m *catalog.Activities) error {
 	return r.addRounds(ctx, m, texts)
 }
 
-// addRounds adds a round for each board that has stops.
+// addRounds adds a round for each board that has stops, and for each safe board of a user whose fix shows.
 func (r *rules) addRounds(ctx context.Context, m *catalog.Activities, texts map[i18n.Lang]catalog.Explanations) error {
 	var group errgroup.Group
 	p := m.Puzzle.Puzzle
 	rounds := make([]*catalog.Round, len(p.Boards))
 	for i, board := range r.Puzzle.Boards {
-		if board.Stops != nil {
+		switch {
+		case board.Right && board.explain != nil:
+			group.Go(func() (err error) {
+				rounds[i], err = r.heldRound(ctx, p, i, texts)
+				return err
+			})
+		case board.Stops != nil:
 			group.Go(func() (err error) {
 				rounds[i], _, err = r.timeline(ctx, i, r.shownMoves(p, i), texts)
 				return err

@@ -61,7 +61,10 @@ func patchedPuzzlePart(m *catalog.Activities) *part {
 		p.screens = append(p.screens, board)
 	}
 	last := p.addHolds(m, p.screens[m.RightPatch()+1])
-	last.Next, last.Offer = afterRight, offer
+	last.Next = afterRight
+	if last.Kind == KindWhy { // a board has no room for an offer
+		last.Offer = offer
+	}
 	p.reenter, p.onward = Way{{To: last.ID}}, append(p.onward, &last.Next)
 	return p
 }

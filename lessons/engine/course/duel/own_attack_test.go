@@ -1,0 +1,72 @@
+package duel_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
+)
+
+// claims is won by moves that, on the shorter steps of its fixes, let A finish before B starts.
+const claims = `store postgres
+sql CREATE TABLE tasks (id INT PRIMARY KEY, runs INT)
+sql INSERT INTO tasks VALUES (1, 0)
+rule once <= 1: SELECT runs FROM tasks
+puzzle goal once
+puzzle moves: order
+variant bug
+variant fix
+client A when variant=bug: SELECT 1; SELECT 2; n = SELECT runs FROM tasks; if n = 0 UPDATE tasks SET runs = runs + 1
+client B when variant=bug: n = SELECT runs FROM tasks; if n = 0 UPDATE tasks SET runs = runs + 1
+client W[2] when variant=fix: `
+
+func TestOwn_fixAtWork(t *testing.T) {
+	const guarded = "UPDATE tasks SET runs = runs + 1 WHERE runs = 0"
+	for _, c := range []struct{ steps, said, stop string }{
+		{"n = SELECT runs FROM tasks; if n > 0 stop; " + guarded + "; SELECT 1",
+			"The clients take turns at each step, and the rule `once` holds. B changed 0 rows with its `UPDATE`.", guarded},
+		{"SELECT 1; SELECT 2; SELECT 3; " + guarded + "; SELECT 4",
+			"The attack fails, and the rule `once` holds. B changed 0 rows with its `UPDATE`.", guarded},
+		{"UPDATE tasks SET runs = 1", "", ""},
+	} {
+		_, m := openOwn(t, claims+c.steps)
+		patch, verdict := m.Patches[0], m.Puzzle.Boards[1].Verdict.En
+		if strings.Contains(verdict, "attack") != strings.Contains(c.said, "attack") {
+			t.Errorf("%s: the verdict is %q", c.steps, verdict)
+		}
+		if c.said == "" {
+			if patch.Rounds != nil {
+				t.Errorf("%s has a picture in which nothing holds a client back", c.steps)
+			}
+			continue
+		}
+		round := m.Rounds[patch.LastRound()]
+		at := round.Positions[0]
+		said, stop := saidAtStop(t, round, i18n.English), at.Recording.Trace.Event(at.Stops[0]).Text
+		if said != c.said || stop != c.stop {
+			t.Errorf("%s: got %q at %q", c.steps, said, stop)
+		}
+	}
+}
+
+func TestOwn_temptingPatchIsOnlyOffered(t *testing.T) {
+	_, m := openOwn(t, strings.NewReplacer("variant tried\n", "", "client Buyer[2] when variant=tried", "#").Replace(seats))
+	g := (&route.Plan{Activities: m}).Graph()
+	var seen []*route.Screen
+	var offers []string
+	done := func(s *route.Screen) bool { return slices.Contains(seen, s) }
+	for s := g.Screen(g.Start); s.Kind != route.KindRemember; s = g.Screen(g.Take(s.Next, done).To) {
+		seen = append(seen, s)
+		if s.Kind == route.KindPuzzle && s.Board == 2 {
+			t.Error("Enter leads to the wrong patch")
+		}
+		for _, e := range s.Offer {
+			offers = append(offers, e.Label.En)
+		}
+	}
+	if len(offers) != 1 || !strings.HasPrefix(offers[0], "The variant holds still breaks") {
+		t.Errorf("the route offers %q", offers)
+	}
+}
