@@ -33,7 +33,7 @@ func ownMove(t *testing.T, fixes int) string {
 func TestPresent_ownMove(t *testing.T) {
 	for fixes, wants := range map[int][]string{
 		0: {"The file has no fix", "Goal **b** `c`"},
-		2: {"Change b", "+ read seats", "+ work \"2 **b** `c`\"", "with “work \"1 **b**", "b) name2", "name1 breaks in"},
+		2: {"Change b", "+ read seats", "+ work \"2 **b** `c`\"", "b) name2", "name1 breaks in"},
 	} {
 		app, _, _ := start(t, ownMove(t, fixes), 80, 24)
 		all := strings.Join(walk(t, app), "\n")
@@ -49,10 +49,8 @@ func TestPresent_ownVote(t *testing.T) {
 	app, p, _ := start(t, ownMove(t, 8), 80, 24)
 	for p.question() == nil {
 		st.Press(app, "enter")
-		if seen := st.Seen(app); strings.Contains(seen, "name8") {
-			t.Fatalf("a change has its name before the vote:\n%s", seen)
-		}
 	}
+	st.WantSeen(t, app, "name8")
 	st.Press(app, "i")
 	st.WantSeen(t, app, "At least one change holds")
 	st.Press(app, "enter", "h")

@@ -69,8 +69,7 @@ func (s *shelf) ownMove(ctx context.Context, part *agenda.Part, src source) erro
 	return nil
 }
 
-// layOutOwn shows each change before the vote, and its name only after it, because a name such as "fix" would
-// tell the answer.
+// layOutOwn shows the lines of each change, and then the vote on them.
 func layOutOwn(m *catalog.Activities) *slideRow {
 	r := &slideRow{agenda.Duel{Activities: m, Vote: agenda.NoVote}, map[slideName]int{}}
 	r.addPuzzle()

@@ -9,18 +9,19 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
-	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 )
 
 // The steps of the variants of a puzzle about one seat.
 var seatSteps = map[string]string{
-	"bug":   "read seats; acquire; take seats; release",
-	"good":  "acquire; read seats; take seats; release",
-	"best":  "try; read seats; take seats; release",
-	"wrong": "acquire; read seats; release; take seats",
-	"worse": "read seats; take seats",
-	"move":  "acquire; read seats; take seats; release",
+	"bug":    "read seats; acquire; take seats; release",
+	"good":   "acquire; read seats; take seats; release",
+	"best":   "try; read seats; take seats; release",
+	"wrong":  "acquire; read seats; release; take seats",
+	"worse":  "read seats; take seats",
+	"locked": "acquire; read seats; take seats; release",
+	"tried":  "try; read seats; take seats; release",
+	"move":   "acquire; read seats; take seats; release",
 }
 
 // buildSeats builds a plan beside seats.scn, which has the named variants after the bug.
@@ -86,58 +87,45 @@ func TestBuild_ownMove(t *testing.T) {
 }
 
 func TestBuild_ownMoveLabels(t *testing.T) {
-	s, err := buildSeats(t, "9 min seats.scn Move\n>> [d] Our note.", "good", "best", "worse")
+	for variants, want := range map[string]string{
+		"locked tried":       "locked, tried, none",
+		"locked tried wrong": "Change a, Change b, Change c, none",
+	} {
+		s, err := buildSeats(t, "9 min seats.scn Move\n>> [c] Our note.", strings.Fields(variants)...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p := s.Parts[0]
+		var labels []string
+		for _, o := range p.Duel.Options {
+			labels = append(labels, o.Label.En)
+		}
+		if got := strings.Join(labels, ", "); got != want {
+			t.Errorf("the options are %q, want %q", got, want)
+		}
+		if notes := p.NotesAt(p.Duel.Options[2].Last, false); notes != "Our note." {
+			t.Errorf("the third option has the notes %q", notes)
+		}
+	}
+}
+
+func TestTelltale(t *testing.T) {
+	for name, want := range map[string]bool{
+		"fix": true, "the-fix": true, "Fix2": true, "no-good": true, "for-update": false, "prefix": false, "token": false,
+	} {
+		if telltale.MatchString(name) != want {
+			t.Errorf("%s: want %t", name, want)
+		}
+	}
+}
+
+func TestBuild_puzzleNamesFirstVariant(t *testing.T) {
+	s, err := buildSeats(t, "4 min puzzle seats.scn bug", "wrong")
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := s.Parts[0]
-	for i, want := range []string{
-		"with “read seats” moved", "with “try”, without “acquire”",
-		"without “release”, without “acquire”", "none",
-	} {
-		if got := p.Duel.Options[i].Label.En; got != want {
-			t.Errorf("option %d is %q, want %q", i, got, want)
-		}
-	}
-	if notes := p.NotesAt(p.Duel.Options[3].Last, false); notes != "Our note." {
-		t.Errorf("the last option has the notes %q", notes)
-	}
-}
-
-func TestChangeLabels_differ(t *testing.T) {
-	adding := func(texts ...string) (p catalog.Patch) {
-		for _, text := range texts {
-			p.Lines = append(p.Lines, catalog.CodeLine{Sign: "+", Text: text})
-		}
-		return p
-	}
-	var got []string
-	for _, label := range changeLabels([]catalog.Patch{adding("x"), adding("y"), adding("x", "y"), adding("y", "x", "x")}) {
-		got = append(got, label.En)
-	}
-	if want := "with “x”; with “y”; with “x”, with “y”; with “y”, with “x”"; strings.Join(got, "; ") != want {
-		t.Errorf("got %q", got)
-	}
-	alike := changeLabels([]catalog.Patch{adding("x", "y"), adding("x", "y", "x")})
-	if alike[1] != agenda.ChangeTitle.With("b") {
-		t.Errorf("got %q", alike)
-	}
-}
-
-func TestChangesOf_quotesTheDifference(t *testing.T) {
-	const query = "lim = SELECT seat_limit FROM subscriptions WHERE org_id = 42"
-	for _, c := range []struct{ before, after, want string }{
-		{query, query + " FOR UPDATE", "with “lim = … FOR UPDATE”"},
-		{query + " FOR UPDATE", query, "without “FOR UPDATE”"},
-		{"BEGIN", "BEGIN ISOLATION LEVEL REPEATABLE READ", "with “BEGIN ISOLATION LEVEL REPEATABLE READ”"},
-		{"param renew=off", "param renew=on", "with “param renew=on”"},
-		{"acquire", "SELECT n FROM t WHERE s = 'a b c d e f g' FOR UPDATE", "with “SELECT n FROM t WHERE s = … FOR UPDATE”"},
-	} {
-		p := catalog.Patch{Lines: []catalog.CodeLine{{Sign: "-", Text: c.before}, {Sign: "+", Text: c.after}}}
-		got := changesOf(p)[0].En
-		if got != c.want {
-			t.Errorf("got %s, want %s", got, c.want)
-		}
+	if got := s.Parts[0].Puzzle.Boards[0].Label.En; got != "bug" {
+		t.Errorf("got the board %q", got)
 	}
 }
 

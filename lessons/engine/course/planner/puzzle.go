@@ -89,6 +89,9 @@ func boardOf(p *catalog.Puzzle, src source) (int, error) {
 			choices = append(choices, fmt.Sprintf("%s for %q", agenda.Letter(i), b.Label.En))
 		}
 	}
+	if src.origin != fromLesson && src.variants[0] == p.Boards[0].Label.En {
+		return 0, nil
+	}
 	return 0, fmt.Errorf("%s has no patch %q that can be broken: write %s", lessonid.Short(src.name), src.variants[0], strings.Join(choices, ", or "))
 }
 

@@ -6,10 +6,8 @@ import (
 	"unicode/utf8"
 )
 
+// stepWord matches a word of a step or a statement. A literal is one word, even with spaces.
 var stepWord = regexp.MustCompile(`(?:'[^']*'|"[^"]*"|\S)+`)
-
-// Words splits a step or a statement at the spaces outside its literals.
-func Words(step string) []string { return stepWord.FindAllString(step, -1) }
 
 // Abridge shortens a step to a number of characters. It leaves out words in the middle, because an ending such as
 // FOR UPDATE matters. It cuts a word only if that is not enough.
@@ -18,7 +16,7 @@ func Abridge(step string, most int) string {
 	if utf8.RuneCountInString(step) <= most {
 		return step
 	}
-	words := Words(step)
+	words := stepWord.FindAllString(step, -1)
 	end := len(words) - lastWords
 	for kept := end - 1; kept > 0; kept-- {
 		short := strings.Join(words[:kept], " ") + " … " + strings.Join(words[end:], " ")
