@@ -168,6 +168,9 @@ client W[2]: n = SELECT count(*) FROM bills; if n > 0 stop; acquire; `
 	s := ownSession(t, "9 min FILE move", scenario+"INSERT INTO bills (kind) VALUES ('rent'); release\n")
 	b.Size(1280, 720)
 	b.OpenHTML(written(t, s)["deck"], "3")
+	if head := b.Text(".shown .state"); !strings.Contains(head, "A (W1)") {
+		t.Errorf("the first column has the head %q", head)
+	}
 	playToWin(t, b, s.Parts[0].Puzzle)
 	b.Size(1920, 1080)
 	b.Press("u", kb.PageDown)
