@@ -119,7 +119,11 @@ client W[2]: `
 			"for A at 'acquire'. B got 'n = NULL', so it stopped.",
 		"n = INSERT INTO t VALUES (2, 0) or-continue; if n IS NULL stop": "B's 'INSERT' failed with 'duplicate'.",
 		"INSERT INTO t VALUES (2, 0)":                                    "B's 'INSERT' failed with 'duplicate'.",
-		"UPDATE t SET n = n + 1":                                         "",
+		"UPDATE t SET n = 1 WHERE n = 0":                                 "B changed 0 rows with its 'UPDATE'.",
+		"id = SELECT id FROM t WHERE n = 0; if id > 0 m = UPDATE t SET n = 1 WHERE n = 0; if m = 1 DELETE FROM t": "B " +
+			"changed 0 rows with its 'UPDATE', so it skipped its 'DELETE'.",
+		"acquire; DELETE FROM t WHERE id = 2; release": "B waited for A at 'acquire'.",
+		"UPDATE t SET n = n + 1":                       "",
 	} {
 		got := checkSafeguard(t, boardsOf(t, parse(t, "own.scn", file+steps))[0])
 		if strings.ReplaceAll(got, "`", "'") != want {

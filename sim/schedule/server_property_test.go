@@ -135,7 +135,9 @@ func connect(t testing.TB, url string) (context.Context, *realdb.Server) {
 	return realdb.With(t.Context(), server), server
 }
 
-func TestHistories_postgres(t *testing.T) { testHistories(t, realserver.Postgres(t, "fsync=off").DSN()) }
+func TestHistories_postgres(t *testing.T) {
+	testHistories(t, realserver.Postgres(t, "fsync=off").DSN())
+}
 
 func TestHistories_mySQL(t *testing.T) { testHistories(t, realserver.MySQL(t).URL()) }
 
