@@ -84,7 +84,7 @@ func (v visitor) takesFinale() {
 	v.Leave(kb.Enter)
 	v.sees(".answered", "Attack 2 of 5")
 	v.sees(".answered .verdict", "wrong about: ZooKeeper")
-	v.Press(strings.Repeat(kb.Enter, 14))
+	v.Press(strings.Repeat(kb.Enter, 20))
 	v.finds(visible + ` == 63`)
 	v.sees("#closing", "No lock alone stops")
 }

@@ -172,7 +172,7 @@ func visitFinaleNarrow(v visitor, _ *Site) {
 		return text.width && (text.left < cell.left - 1 || text.right > cell.right + 1);
 	}).map(e => e.textContent)`
 	v.visit("finale.html#lang=en")
-	v.pressOn(boxAt(0), " ", strings.Repeat(kb.Enter, 17))
+	v.pressOn(boxAt(0), " ", strings.Repeat(kb.Enter, 24))
 	v.finds(`closing.checkVisibility() && !choice.checkVisibility()`)
 	for _, lang := range syllabus.Langs {
 		v.visit(documentPath(finale, lang) + "#lang=" + string(lang))
@@ -295,7 +295,7 @@ func visitWayOn(v visitor, _ *Site) {
 	v.visit("finale.html#lang=en")
 	leadsTo(coursePath(course[1]))
 	v.visit("finale.html#lang=en")
-	v.Press(kb.Enter)
+	v.Press(kb.Enter, kb.Enter)
 	leadsTo("finale.html")
 	v.finishes(course[1])
 	leadsTo(coursePath(course[2]))

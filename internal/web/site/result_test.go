@@ -67,6 +67,9 @@ func visitCalledSafe(v visitor, _ *Site) {
 
 func visitFinaleScore(v visitor, _ *Site) {
 	v.visit("finale.html#lang=en")
+	v.Press(kb.Enter)
+	v.sees("#step", "Press enter again")
+	v.sees(".asking", "Attack 1 of 5")
 	v.Press(kb.Enter, kb.Enter)
 	v.pressOn(boxAt(5), " ", kb.Enter, kb.Enter)
 	v.Click("#step-back")

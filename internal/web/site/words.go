@@ -104,6 +104,7 @@ var words = map[string]i18n.Text{
 	"choiceAsk":     catalog.ChoiceAsk,
 	"pickOne":       i18n.New("Pick it in the row above.", "请在上面这一行里选择。"),
 	"runIt":         i18n.New("Run it", "运行"),
+	"againAnswer":   uitext.AgainForAnswer,
 	"goOn":          i18n.New("Go on", "继续"),
 	"back":          i18n.New("Back", "上一步"),
 	"startOver":     i18n.New("Start over", "从头再来"),

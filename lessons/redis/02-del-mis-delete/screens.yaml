@@ -84,8 +84,8 @@ puzzle:
           claims: owner at {now} = OTHER; CULPRIT.acquire.at < {now}; CULPRIT.sends[DEL].at > {now}
         - at: broken
           say:
-            - Now CULPRIT releases. `DEL` takes only the key's name, and never looks whose it is. OTHER still counts on its lock, and a third client could get in beside it.
-            - 这时 CULPRIT 才来释放。`DEL` 只按 key 删除，不管锁是谁加的。OTHER 还以为自己持有锁，再来一个客户端就能和它同时进入临界区。
+            - CULPRIT releases late. `DEL` takes only the key's name, and never looks whose it is. OTHER still counts on its lock, and a third client could get in beside it.
+            - CULPRIT 释放得太晚了。`DEL` 只按 key 删除，不管锁是谁加的。OTHER 还以为自己持有锁，再来一个客户端就能和它同时进入临界区。
           claims: CULPRIT.sends[DEL].reply = 1; owner at {now} = none
     - variant: get
       label: ["GET, then DEL", 先 GET 再 DEL]

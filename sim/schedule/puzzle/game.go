@@ -15,9 +15,10 @@ const (
 // Game is a learner's play on one board. The page has the same rules in js/game.js, and a test compares the two.
 type Game struct {
 	*Puzzle
-	board  int
-	attack string // the moves that replay first on a patch; empty once they have
-	failed string // those that took effect then
+	board   int
+	attack  string // the moves that replay first on a patch; empty once they have
+	failed  string // those that took effect then
+	skipped bool   // the replay has left out a move that changed nothing
 
 	path    []int  // the positions so far, from the start
 	moves   string // the keys between them
@@ -112,6 +113,7 @@ func (g *Game) replay() {
 			g.play(string(key))
 		}
 	}
+	g.skipped = g.moves != g.attack
 	g.attack, g.failed, g.note = "", g.moves, NoteSurvived
 	if g.Won() {
 		g.note = NoteStillBreaks

@@ -90,6 +90,16 @@ func TestGame_replayThatStillWins(t *testing.T) {
 	}
 }
 
+func TestGame_replayNamesSkippedMoves(t *testing.T) {
+	for attack, want := range map[string]Note{"ab": NoteSurvived, "bab": NoteSkipped, "atb": NoteSkipped} {
+		g := NewGame(testPuzzle(), 2, attack)
+		g.Press(GoOn)
+		if got := g.Card().Text[0]; got != Notes[want] {
+			t.Errorf("after %q the card says %q", attack, got.En)
+		}
+	}
+}
+
 func TestGame_enterAloneSolves(t *testing.T) {
 	for board, want := range []int{2, 5, 3} {
 		attack := ""

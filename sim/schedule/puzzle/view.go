@@ -138,7 +138,12 @@ func (g *Game) remark() (Title, i18n.Text) {
 		return TitleHint, say(g.note, i18n.Same(strconv.Itoa(g.lost())))
 	case NoteNoWin:
 		return TitleHint, Notes[g.note]
-	case NoteSurvived, NoteTakenBack:
+	case NoteSurvived:
+		if g.skipped {
+			return TitleYourMove, Notes[NoteSkipped]
+		}
+		return TitleYourMove, Notes[g.note]
+	case NoteTakenBack:
 		return TitleYourMove, Notes[g.note]
 	}
 	switch {

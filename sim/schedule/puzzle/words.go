@@ -10,6 +10,7 @@ const (
 	NotePatched     Note = "patched"
 	NoteStillBreaks Note = "stillBreaks"
 	NoteSurvived    Note = "survived"
+	NoteSkipped     Note = "skipped" // the text of NoteSurvived if the replay has left moves out
 	NoteAnew        Note = "anew"
 	NoteCannot      Note = "cannot"
 	NoteRefused     Note = "refused"
@@ -33,8 +34,11 @@ var Notes = map[Note]i18n.Text{
 		"Will the moves that won still win? They are played again first.",
 		"刚才复现问题的步骤还管用吗？先重放一遍看看。"),
 	NoteSurvived: i18n.New(
-		"**The old attack failed.** Any blocked moves were skipped. More moves may reach the goal. Carry on, attack it anew, or call it safe.",
-		"**刚才的步骤没能复现问题。** 走不了的步骤已跳过。再走几步也许能达成目标。可以接着走、重新试一次，或者判定它安全。"),
+		"**The old attack failed.** More moves may reach the goal. Carry on, attack it anew, or call it safe.",
+		"**刚才的步骤没能复现问题。** 再走几步也许能达成目标。可以接着走、重新试一次，或者判定它安全。"),
+	NoteSkipped: i18n.New(
+		"**The old attack failed.** Some of its moves had no effect here. More moves may reach the goal. Carry on, attack it anew, or call it safe.",
+		"**刚才的步骤没能复现问题。** 其中有的步骤在这里没有效果。再走几步也许能达成目标。可以接着走、重新试一次，或者判定它安全。"),
 	NoteAnew: i18n.New(
 		"Find another order that reaches the goal. If you think that there is none, call it safe.",
 		"换个顺序来达成目标。如果你认为做不到，就判定它安全。"),

@@ -46,8 +46,25 @@ func TestFinale_comparesMarksWithRuns(t *testing.T) {
 		screentest.WantSeen(t, a, want)
 	}
 	a := atFinale(t)
-	screentest.Press(a, "enter")
+	screentest.Press(a, "enter", "enter")
 	wantUnseen(t, a, "You were")
+}
+
+func TestFinale_firstEnterOnAnUnmarkedRow(t *testing.T) {
+	for keys, warns := range map[string]bool{
+		"enter": true, "1 1 enter": true, "enter enter enter enter": true,
+		"enter enter": false, "1 enter": false, "enter 1 enter": false, "pgdown pgup": false,
+	} {
+		a := atFinale(t)
+		screentest.Press(a, strings.Fields(keys)...)
+		seen := screentest.Seen(a)
+		if strings.Contains(seen, "Press enter again") != warns || strings.Contains(seen, "run it") != warns {
+			t.Errorf("%q must only warn: %t\n%s", keys, warns, seen)
+		}
+	}
+	a := atFinale(t)
+	screentest.Click(t, a, "run it")
+	screentest.WantSeen(t, a, "next attack")
 }
 
 func TestFinale_marksMissesInTheGrid(t *testing.T) {
@@ -63,7 +80,7 @@ func TestFinale_marksMissesInTheGrid(t *testing.T) {
 	wantRow(missed)
 	screentest.Press(a, "esc")
 	board.Open(a, catalog.FinaleID)
-	screentest.Press(a, "enter")
+	screentest.Press(a, "enter", "enter")
 	wantRow(missed)
 	wantRow("60 s pause ✗ ✗ ✗ ✗ ✗ ✓ ✗") // it has no marks
 	screentest.Press(a, "n", "n", "n", "n", "7", "enter")
@@ -72,7 +89,7 @@ func TestFinale_marksMissesInTheGrid(t *testing.T) {
 
 func TestFinale_opensRunsAndFiles(t *testing.T) {
 	a := atFinale(t)
-	screentest.Press(a, "enter", "up", "right", "right", "right", "right", "right")
+	screentest.Press(a, "enter", "enter", "up", "right", "right", "right", "right", "right")
 	before := screentest.Seen(a)
 	screentest.WantSeen(t, a, "[✗]", "Nobody closes A's connection")
 	enterUntil(t, a, "back to the board")
@@ -88,7 +105,7 @@ func TestFinale_explainsAStop(t *testing.T) {
 	a := atFinale(t)
 	screentest.Press(a, "n", "n", "n")
 	screentest.WantSeen(t, a, "neither way", "run it")
-	screentest.Press(a, "enter")
+	screentest.Press(a, "enter", "enter")
 	screentest.Click(t, a, "stops")
 	enterUntil(t, a, "back to the board")
 	screentest.WantSeen(t, a, "✓ Consul, but A stops")
@@ -120,9 +137,9 @@ func TestFinale_ownChoice(t *testing.T) {
 
 func TestFinale_resumesAndEarnsATick(t *testing.T) {
 	a := atFinale(t)
-	screentest.Press(a, "enter", "enter", "esc", "tab", "k", "enter")
+	screentest.Press(a, "enter", "enter", "enter", "esc", "tab", "k", "enter")
 	screentest.WantSeen(t, a, "Attack 2 of 5", "run it")
-	screentest.Press(a, "n", "enter", "esc", "enter") // a skipped row stays skipped
+	screentest.Press(a, "n", "enter", "enter", "esc", "enter") // a skipped row stays skipped
 	screentest.WantSeen(t, a, "Attack 4 of 5", "run it")
 	enterUntil(t, a, "Your result")
 	screentest.Press(a, "G", "enter", "k")
@@ -163,5 +180,6 @@ func TestFinale_fitsEveryWindow(t *testing.T) {
 	}
 }
 
-// finaleScreens counts two screens for each row with a question, the learner's choice, and the closing answer.
-const finaleScreens = 18
+// finaleScreens counts the learner's choice, the closing answer, and three screens for each row with a question:
+// that question, the warning, and the results.
+const finaleScreens = 26

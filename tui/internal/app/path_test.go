@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/uitext"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/app"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
@@ -62,6 +63,9 @@ func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 		screentest.WantSeen(t, a, map[string]string{catalog.BoardID: "finished part 1", catalog.FinaleID: "Attack 1 of 5"}[part.Ending])
 		for ending := a.Top(); a.Top() == ending && screens < 999; screens++ {
 			screentest.Press(a, "enter")
+			if a.Notice == uitext.AgainForAnswer.In(a.Lang) {
+				screentest.Press(a, "enter")
+			}
 		}
 	}
 	t.Logf("the course has %d screens", screens)

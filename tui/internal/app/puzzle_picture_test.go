@@ -187,7 +187,7 @@ func BenchmarkPuzzlePicture(b *testing.B) {
 }
 
 func TestPicture_enterLeadsFromTheWinToThePatches(t *testing.T) {
-	const explanation = "Now B releases."
+	const explanation = "B releases late."
 	a := atTallPuzzle(t)
 	screentest.Resize(a, 100, runscreen.PictureScreen)
 	play(a, winOfB)
@@ -244,4 +244,23 @@ func TestPicture_lowWindowMentionsItOnlyIfTrue(t *testing.T) {
 			t.Errorf("%s promises a picture: %t, and shows one: %t", id, promised, shown)
 		}
 	}
+}
+
+// B gets the key at 15.154 s, which the axis rounds up, and starts its work 2 ms later.
+func TestPicture_timesStayInOrder(t *testing.T) {
+	a := atPhase(newcomer(t), "consul/02-session-invalidated", catalog.AttackPhase)
+	screentest.Resize(a, 100, runscreen.PictureScreen)
+	screentest.Press(a, "tab", "tab")
+	screentest.WantSeen(t, a, "15.156 s")
+	wantUnseen(t, a, "15.2 s")
+}
+
+// A's rightful bar is so short here that its hint would stand above the stretch in which A is wrong.
+func TestPicture_hintAvoidsAMistake(t *testing.T) {
+	a := newcomer(t)
+	screentest.Resize(a, 100, runscreen.PictureScreen)
+	a.OpenLesson("consul/02-session-invalidated")
+	screentest.Finish(a, a.Init())
+	screentest.WantSeen(t, a, "lock-delay")
+	wantUnseen(t, a, "rightly thinks")
 }

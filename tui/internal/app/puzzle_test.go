@@ -9,6 +9,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/manifest"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -261,6 +262,16 @@ func TestPuzzle_temptingPatchIsOnlyOffered(t *testing.T) {
 	screentest.Press(a, "enter", "pgup")
 	wantPhase(t, a, catalog.HoldRound)
 	wantUnseen(t, a, offer)
+}
+
+func TestPuzzle_offerLeavesTheFixVisible(t *testing.T) {
+	for lang, offer := range map[i18n.Lang]string{i18n.English: "Press 1", i18n.Chinese: "按 1"} {
+		a := atPhase(newcomer(t), delLesson, catalog.PatchPhase)
+		a.Lang = lang
+		screentest.Resize(a, 80, 24)
+		screentest.Press(a, "2", "enter", puzzle.CallSafe, "enter")
+		screentest.WantSeen(t, a, "release.lua lock:order:1", offer)
+	}
 }
 
 func TestPuzzle_clickerGoesOnAndBack(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -79,6 +80,31 @@ func TestWatch_stopsAtItsMarks(t *testing.T) {
 		}
 		screentest.Press(a, "enter")
 	}
+}
+
+func TestWatch_noEmptyPicture(t *testing.T) {
+	a := watching(t, app.Options{}, 80, 24)
+	for _, timeline := range a.Library.Timelines() {
+		for _, marks := range [][]string{timeline.Bug.Marks, timeline.Fix.Marks} {
+			for step := -1; step != viewOf(a).Step; screentest.Press(a, "left") {
+				step = viewOf(a).Step
+				if seen := screentest.Seen(a); !strings.ContainsAny(strings.Split(seen, "\n ╭─")[0], "●○┏╭") {
+					t.Errorf("step %d of %s has an empty picture:\n%s", step, timeline.Lesson, seen)
+				}
+			}
+			screentest.Press(a, slices.Repeat([]string{"enter"}, 1+len(marks))...)
+		}
+		screentest.Press(a, "enter")
+	}
+	if !isHome(a) {
+		t.Errorf("enter does not lead on from the first requests:\n%s", screentest.Seen(a))
+	}
+}
+
+func TestWatch_backFromTheFirstRequest(t *testing.T) {
+	a := watching(t, app.Options{}, 80, 24)
+	screentest.Press(a, "n", "g", "pgup")
+	screentest.WantSeen(t, a, "1/6")
 }
 
 func TestWatch_keys(t *testing.T) {

@@ -27,6 +27,7 @@ type finale struct {
 
 	row    int      // the row in turn; len(grid.Rows) at the learner's choice, and one more at the closing answer
 	asking bool     // the results of that row are still hidden
+	warned bool     // enter has said that another press shows them
 	seen   int      // the rows whose results this visit has shown; they take no more marks
 	marks  [][]bool // by row and column: the learner expects the lock to fail
 	chosen int      // the column of the learner's own choice, or none
@@ -108,6 +109,7 @@ func (f *finale) neighbour(by int) int {
 
 func (f *finale) turnTo(row int) {
 	f.row, f.browsing, f.x, f.scroll = row, false, 0, 0
+	f.warned = false
 	f.see(min(row, len(f.grid.Rows)))
 	f.asking = row == f.seen && row < len(f.grid.Rows)
 	if f.closing() {
@@ -176,6 +178,18 @@ func (f *finale) enter() {
 	do()
 }
 
+// warnOrEnter is like enter, except where that would show the results of a row without marks. There the first
+// call only says so. A click and a clicker's keys do not use it.
+func (f *finale) warnOrEnter() {
+	reveals := f.asking && !f.browsing && f.layout().card.Below == 0
+	if reveals && !f.warned && !slices.Contains(f.marks[f.row], true) {
+		f.warned = true
+		f.app.Notify(uitext.AgainForAnswer)
+		return
+	}
+	f.enter()
+}
+
 func (f *finale) readLock() {
 	if err := textscreen.OpenFile(f.app, f.grid.Columns[f.x].File); err != nil {
 		f.app.Notice = err.Error()
@@ -239,7 +253,7 @@ func (f *finale) declareKeys() []screen.Key {
 	}
 	return slices.Concat(
 		[]screen.Key{
-			{Names: []string{"enter"}, Help: uitext.GoOn, Do: f.enter},
+			{Names: []string{"enter"}, Help: uitext.GoOn, Do: f.warnOrEnter},
 			screen.BackKey(f.back, "esc", "q"),
 			{Names: []string{"pgup"}, Help: i18n.New("the row before", "上一行"), Do: func() { f.turnTo(f.neighbour(-1)) }},
 			{Names: []string{"n", "pgdown"}, Help: i18n.New("skip to the next row", "跳到下一行"), Do: func() { f.turnTo(f.neighbour(1)) }},

@@ -18,6 +18,8 @@ type mark struct {
 	since  int // the step from which it shows
 	until  int // the step from which it does not, or 0
 	passed int // it also waits until the present has reached this x
+
+	rounded bool // its text is a time that is not exact
 }
 
 // placer finds the places of the marks, on a picture of all that a view will ever show.

@@ -3,6 +3,7 @@ package figure
 import (
 	"image"
 	"math"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/layout"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -29,6 +30,17 @@ func (f *Figure) cellsOf(first layout.First, now int) (all []image.Point) {
 	return all
 }
 
+// contraryCells returns the cells that a hint would seem to describe falsely if it stood above or below them.
+// For the bar of a rightful holder, they show the same client without the lock.
+func (f *Figure) contraryCells(first layout.First, now int) []image.Point {
+	if first.Kind != layout.KindBelief {
+		return nil
+	}
+	return slices.Concat(
+		f.cellsOf(layout.First{Kind: layout.KindMistake, Lane: first.Lane}, now),
+		f.cellsOf(layout.First{Kind: layout.KindOverdue, Lane: first.Lane}, now))
+}
+
 // hint is a sentence with an arrow, and its position.
 type hint struct {
 	x, y   int
@@ -38,6 +50,9 @@ type hint struct {
 
 // distance returns the number of rows from a hint to its sign.
 func (h hint) distance() int { return max(h.y-h.target.Y, h.target.Y-h.y) }
+
+// spans reports whether the hint has a cell in the column of a point.
+func (h hint) spans(p image.Point) bool { return h.x <= p.X && p.X < h.x+cells.Width(h.text) }
 
 // Explain writes a sentence that points at a visible sign, on an area that holds the figure at step
 // now from its second row on. The hint is one plate, so that it cannot be taken for an event. It covers
@@ -71,14 +86,14 @@ func (f *Figure) bestHint(a cells.Area, first layout.First, now int) (best hint,
 	const mostTried = 40 // cells of a long sign
 	const dotCost = 6    // in rows of distance, for pointing at the dot of an arrow
 	least := math.MaxInt
-	targets := f.cellsOf(first, now)
+	targets, contrary := f.cellsOf(first, now), f.contraryCells(first, now)
 	for i := 0; i < len(targets) && least > 1; i += 1 + len(targets)/mostTried {
 		for _, h := range f.hintsAt(a, targets[i].Add(image.Pt(0, 1)), f.text(first.Sentence)) {
 			cost := h.distance()
 			if text, _ := a.At(h.target.X, h.target.Y); text == f.glyphs.dot {
 				cost += dotCost
 			}
-			if cost < least && f.hintFits(a, h) {
+			if cost < least && f.hintFits(a, h) && !slices.ContainsFunc(contrary, h.spans) {
 				best, least = h, cost
 			}
 		}

@@ -22,6 +22,7 @@ func (p *placer) placeTimes() {
 		m := mark{x: x, y: timesRow, text: "0", since: since}
 		if ms > 0 {
 			m.text = scene.Rounded(ms)
+			m.rounded = m.text != i18n.Duration(scene.Duration(ms))
 		}
 		clashes := func(o mark) bool { return o.text == m.text || p.touch(m, o) }
 		if since <= p.step && x >= p.left && x < p.edge && !slices.ContainsFunc(named, clashes) {
@@ -56,7 +57,9 @@ func (p *painter) drawTimes(marks []mark) {
 	}
 	p.area.Fill(p.left, p.rows.ruler, p.now-p.left, p.glyphs.thin, looks.Ghost)
 	for _, m := range marks {
-		if m.y == timesRow && m.since <= p.step && m.text != present.text && !p.touch(m, present) {
+		// A rounded time so near to the present could seem to be on its wrong side, as in "15.2 s  15.156 s".
+		isPresent := m.text == present.text || m.rounded && m.text == scene.Rounded(at)
+		if m.y == timesRow && m.since <= p.step && !isPresent && !p.touch(m, present) {
 			p.area.Put(p.start(m), timesRow, m.text, looks.Dim)
 			p.area.Put(m.x, p.rows.ruler, p.glyphs.tick, looks.Ghost)
 		}

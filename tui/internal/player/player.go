@@ -74,7 +74,7 @@ func newPlayer(app *screen.App, s *shared, link catalog.Link) *Player {
 		loader, store = s.excerpts, s.unstored
 	}
 	p.variants = variants.New(app, loader, store, link)
-	p.duel = duel.New(app, p.variants, presenting)
+	p.duel = duel.New(p.variants, presenting)
 	p.cursor = cursor.New(app, loader, p.variants, p.duel)
 	p.learner = learner.New(app, p.variants, p.cursor, &s.skips)
 	p.display = display.New(app, s.jobs, p.variants, p.duel, p.cursor, p.learner)

@@ -11,6 +11,7 @@ export const newGame = (board, attack) => ({
   board,
   attack,
   failed: "",
+  skipped: false,
   path: [0],
   moves: "",
   note: attack ? "patched" : "",
@@ -101,6 +102,7 @@ export class Play {
 
   replay() {
     for (const key of this.game.attack) if (!this.won) this.move(key);
+    this.game.skipped = this.game.moves !== this.game.attack;
     Object.assign(this.game, { attack: "", failed: this.game.moves, note: this.won ? "stillBreaks" : "survived" });
   }
 
@@ -199,6 +201,7 @@ export class Play {
     if (note === "idea" || note === "notSafe") return { title: note === "idea" ? "hint" : note, text: this.board.idea };
     if (note === "try" || note === "noWin") return { title: "hint", text, subject: move };
     if (note === "goBack") return { title: "hint", text, subject: `${this.lost}` };
+    if (note === "survived" && this.game.skipped) return { text: notes.skipped };
     if (note === "survived" || note === "takenBack") return { text };
     if (breaks && this.lost) return { text: notes.deadEnd };
     if (this.successors.every((next) => next === noIndex || next === this.at)) return { text: notes.stuck };

@@ -35,6 +35,7 @@ interface Game {
   board: number;
   attack: string;
   failed: string;
+  skipped: boolean;
   path: number[];
   moves: string;
   note: string;

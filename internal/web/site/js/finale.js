@@ -104,9 +104,13 @@ function showVerdict(row) {
 
 let shownStep = -1;
 
+/** Whether the button has said that another Enter shows the open row's results. */
+let warned = false;
+
 /** @param {number} step an index into steps */
 function showStep(step) {
   shownStep = step;
+  warned = false;
   const { row, kind } = steps[step];
   const closing = kind === "closing";
   for (const [i, body] of [...grid.tBodies].entries()) {
@@ -143,7 +147,20 @@ function turnStep(by) {
   if (steps[step]) changePlace({ step });
 }
 
-for (const [i, box] of boxes.entries()) box.onchange = () => changePlace({ marks: storedPlace().marks.with(i, box.checked) });
+/** Goes on, except that the first call on a row without marks only says that the next one shows its results. */
+function warnOrGoOn() {
+  const { row, kind } = steps[shownStep];
+  if (warned || kind !== "asking" || rows[row].querySelector(":checked")) return turnStep(1);
+  warned = true;
+  byId("step").textContent = `${byId("step").dataset.warning}`;
+}
+
+for (const [i, box] of boxes.entries()) {
+  box.onchange = () => {
+    byId("step").textContent = `${byId("step").dataset.asking}`;
+    changePlace({ marks: storedPlace().marks.with(i, box.checked) });
+  };
+}
 for (const option of options) {
   option.onchange = () => {
     changePlace({ chosen: option.value });
@@ -151,7 +168,8 @@ for (const option of options) {
   };
 }
 byId("steps").hidden = false;
-byId("step").onclick = () => turnStep(1);
+// A pointer aims at the button's label, so it needs no warning. Enter on the focused button has no detail.
+byId("step").onclick = ({ detail }) => (detail ? turnStep(1) : warnOrGoOn());
 byId("step-back").onclick = () => turnStep(-1);
 byId("restart").onclick = () => {
   recordBookmark("finale", { address: "", discarded: bookmarkIn("finale")?.address });
@@ -164,7 +182,7 @@ byId("undo").onclick = () => {
 addEventListener("keydown", (event) => {
   if (event.key !== "Enter" || /** @type {Element} */ (event.target).closest("a, button")) return;
   event.preventDefault(); // or the same key would press the button that gets the focus
-  if (steps[shownStep].kind !== "closing") return turnStep(1);
+  if (steps[shownStep].kind !== "closing") return warnOrGoOn();
   // The reader's result may be below the fold, so it comes into view before Enter leads onward.
   byId("after").scrollIntoView();
   byId("next").focus({ preventScroll: true });

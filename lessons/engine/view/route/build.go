@@ -75,7 +75,7 @@ func (p *Plan) variant(name string) Variant {
 // Extra returns the screens of a loaded run that is no variant of the plan, such as one that the reader
 // has changed. They can be appended to the graph's. Its summary leads back to the variant origin.
 func (p *Plan) Extra(v Variant, origin string) []*Screen {
-	whole := p.wholePart(v)
+	whole := p.variantPart(v, p.screensFrom(v.Run, 0), false)
 	summary := &Screen{
 		Kind: KindSummary, Variant: v.Name, Step: v.Run.Timeline.Len() + 1, Back: whole.reenter,
 		Next: Way{{To: wholeID(origin), Label: labelBackTo.With(p.variant(origin).Label), Short: labelUnchanged}},

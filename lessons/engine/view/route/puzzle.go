@@ -14,7 +14,7 @@ var (
 	labelHolds     = i18n.New("see the attack fail", "看它怎么防住的")
 	labelNextPatch = i18n.New("test the next change", "试下一个改法")
 	labelTempting  = i18n.New("now test a tempting change", "再试一个看似可行的改法")
-	labelOffer     = i18n.New("%s Try it.", "%s可以试试。")
+	labelOffer     = i18n.New("%s Press %d to try it.", "%s按 %d 可以试试。")
 )
 
 func boardScreen(board int) *Screen {
@@ -52,7 +52,8 @@ func patchedPuzzlePart(m *catalog.Activities) *part {
 			p.onward = append(p.onward, &board.Next)
 		}
 		if !patch.Tempting.IsZero() {
-			offer = append(offer, Edge{To: board.ID, Label: labelOffer.With(patch.Tempting), Unless: []ID{board.ID}})
+			label := labelOffer.With(patch.Tempting, board.Board)
+			offer = append(offer, Edge{To: board.ID, Label: label, Unless: []ID{board.ID}})
 		}
 		if patch.OnRoute {
 			afterRight = append(afterRight, Edge{To: board.ID, Label: labelTempting, Unless: []ID{board.ID}})

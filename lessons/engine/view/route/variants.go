@@ -29,7 +29,13 @@ func (p *Plan) questions(run *Run) []catalog.Prediction {
 }
 
 // wholePart shows a variant to a reader who has seen no other.
-func (p *Plan) wholePart(v Variant) *part { return p.variantPart(v, p.screensFrom(v.Run, 0), false) }
+func (p *Plan) wholePart(v Variant) *part {
+	opening := 0
+	if p.Watching {
+		opening = FirstWatchedStep(v.Run)
+	}
+	return p.variantPart(v, p.screensFrom(v.Run, opening), false)
+}
 
 // followingPart shows what is new in a variant after the earlier runs, which may be nil.
 func (p *Plan) followingPart(v Variant, earlier []*Run) *part {

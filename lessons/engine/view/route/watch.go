@@ -9,3 +9,17 @@ func (p *Plan) watchedPart(v Variant) *part {
 	}
 	return p.variantPart(v, p.screensFrom(v.Run, opening), true)
 }
+
+// FirstWatchedStep returns the earliest step that a watcher can go back to: that of the run's first request,
+// before which the picture is empty. It is never after the first stop. A nil run gives 0.
+func FirstWatchedStep(run *Run) int {
+	if run == nil || run.Scene == nil {
+		return 0
+	}
+	for _, step := range run.Scene.Steps {
+		if step.Request != nil {
+			return min(step.Event, MainStops(run.Recorded)[0])
+		}
+	}
+	return 0
+}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
 )
 
@@ -13,10 +14,14 @@ func (c *Cursor) Timeline() *timeline.Timeline { return c.run.Timeline }
 // Step returns the cursor's step: 0 at the opening, and one more than the last at the summary.
 func (c *Cursor) Step() int { return c.step }
 
-// SetStep goes to a step, or to the nearest one that exists. A duel's run has no summary.
+// SetStep goes to a step, or to the nearest one that exists. A duel's run has no summary, and a watched
+// one begins with its first request.
 func (c *Cursor) SetStep(step int) {
-	last := c.Timeline().Len()
-	c.step, c.mode = max(0, min(step, last+1)), reading
+	first, last := 0, c.Timeline().Len()
+	if c.variants.Watching() && !c.Changed() {
+		first = route.FirstWatchedStep(c.run.OnRoute)
+	}
+	c.step, c.mode = max(first, min(step, last+1)), reading
 	if r := c.DuelRun(); r != nil {
 		c.step = c.ShownStep()
 		c.duel.Follow(r.RoundName, r.Position)

@@ -8,12 +8,10 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/tui/internal/player/variants"
-	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
 // State is the user's progress in the duel during one visit. Its methods need a lesson whose duel is loaded.
 type State struct {
-	app        *screen.App
 	variants   *variants.Set
 	presenting func() bool
 
@@ -33,9 +31,9 @@ type State struct {
 
 // New returns the state of a new visit. An answer that an earlier visit has given away still earns no star.
 // Neither does anything while presenting reports true.
-func New(app *screen.App, variants *variants.Set, presenting func() bool) *State {
+func New(variants *variants.Set, presenting func() bool) *State {
 	return &State{
-		app: app, variants: variants, presenting: presenting,
+		variants: variants, presenting: presenting,
 		dials: route.Dials{}, guesses: map[string]int{}, outcomes: map[string]*catalog.Outcome{},
 		verdicts: map[int]bool{}, games: map[int]*puzzle.Game{},
 	}
@@ -94,7 +92,7 @@ func (d *State) Visit(s *route.Screen) {
 	d.notePastChoice(s)
 	showsAnswer := s.Phase == catalog.AttackPhase && s.Kind != route.KindPuzzle && !d.Guessing(s)
 	if showsAnswer || d.variants.IsAfter(s, catalog.AttackPhase) {
-		d.app.Progress.SetShown(d.variants.LessonID(), catalog.AttackPhase)
+		d.variants.Progress().SetShown(d.variants.LessonID(), catalog.AttackPhase)
 	}
 }
 

@@ -40,9 +40,9 @@ func (d *State) CheckGuess(dial *route.Screen) {
 	outcome := &d.duel().Rounds[name].Guess.Outcomes[d.guesses[name]]
 	id := d.variants.LessonID()
 	if name == catalog.AttackPhase && !d.presenting() {
-		d.app.Progress.Answer(id, catalog.GuessAnswer, outcome.Right)
-		if outcome.Right && !d.app.Progress.Shown(id, catalog.AttackPhase) {
-			d.app.Progress.SetBroke(id)
+		d.variants.Progress().Answer(id, catalog.GuessAnswer, outcome.Right)
+		if outcome.Right && !d.variants.Progress().Shown(id, catalog.AttackPhase) {
+			d.variants.Progress().SetBroke(id)
 		}
 	}
 	d.outcomes[name], d.dials[name] = outcome, outcome.Position

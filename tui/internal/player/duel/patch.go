@@ -9,11 +9,11 @@ import (
 // been past the patches. The first choice of a later visit can correct a wrong one.
 func (d *State) ChoosePatch(patch int) {
 	id := d.variants.LessonID()
-	lesson := d.app.Progress.Lesson(id)
+	lesson := d.variants.Progress().Lesson(id)
 	_, answered := lesson.Answers[catalog.PatchAnswer]
-	known := lesson.Done || d.app.Progress.Shown(id, catalog.PatchPhase)
+	known := lesson.Done || d.variants.Progress().Shown(id, catalog.PatchPhase)
 	if !d.pastChoice && !d.presenting() && (answered || !known) {
-		d.app.Progress.Answer(id, catalog.PatchAnswer, d.duel().Patches[patch].Right)
+		d.variants.Progress().Answer(id, catalog.PatchAnswer, d.duel().Patches[patch].Right)
 	}
 }
 
@@ -22,6 +22,6 @@ func (d *State) notePastChoice(s *route.Screen) {
 	testsPatch := s.Phase == catalog.PatchPhase && s.Kind != route.KindPatches
 	if testsPatch || d.variants.IsAfter(s, catalog.PatchPhase) {
 		d.pastChoice = true
-		d.app.Progress.SetShown(d.variants.LessonID(), catalog.PatchPhase)
+		d.variants.Progress().SetShown(d.variants.LessonID(), catalog.PatchPhase)
 	}
 }

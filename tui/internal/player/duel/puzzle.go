@@ -46,22 +46,22 @@ func (d *State) Play(s *route.Screen, key string) {
 			d.scorePatch(game)
 		}
 	case game.Aided():
-		d.app.Progress.SetShown(id, catalog.AttackPhase)
-	case game.Won() && !d.presenting() && !d.app.Progress.Shown(id, catalog.AttackPhase):
-		d.app.Progress.SetBroke(id)
+		d.variants.Progress().SetShown(id, catalog.AttackPhase)
+	case game.Won() && !d.presenting() && !d.variants.Progress().Shown(id, catalog.AttackPhase):
+		d.variants.Progress().SetBroke(id)
 	}
 }
 
 // scorePatch records a wrong claim that a patch is safe. Breaking a patch unaided on a later visit corrects it.
 func (d *State) scorePatch(game *puzzle.Game) {
 	id := d.variants.LessonID()
-	_, claimed := d.app.Progress.Lesson(id).Answers[catalog.SafeAnswer]
+	_, claimed := d.variants.Progress().Lesson(id).Answers[catalog.SafeAnswer]
 	switch {
 	case game.Refuted():
 		d.refuted = true
-		d.app.Progress.Answer(id, catalog.SafeAnswer, false)
+		d.variants.Progress().Answer(id, catalog.SafeAnswer, false)
 	case claimed && !d.refuted && game.Won() && !game.Aided():
-		d.app.Progress.Answer(id, catalog.SafeAnswer, true)
+		d.variants.Progress().Answer(id, catalog.SafeAnswer, true)
 	}
 }
 
