@@ -3,7 +3,9 @@ package runpage
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -56,7 +58,10 @@ func viewAfter(g *puzzle.Game, key string, src Source) gameView {
 
 // randomInputs returns mostly moves, so that a game gets far.
 func randomInputs(random *rand.Rand, p *puzzle.Puzzle) []string {
-	others := []string{puzzle.Undo, puzzle.Restart, puzzle.Hint, puzzle.Hint, puzzle.CallSafe, puzzle.GoOn, puzzle.ShowAll, "q"}
+	others := []string{
+		puzzle.PlayOut, puzzle.PlayOut,
+		puzzle.Undo, puzzle.Restart, puzzle.Hint, puzzle.Hint, puzzle.CallSafe, puzzle.GoOn, puzzle.ShowAll, "q",
+	}
 	keys := make([]string, 30)
 	for i := range keys {
 		keys[i] = p.Moves[random.IntN(len(p.Moves))].Key
@@ -70,8 +75,13 @@ func randomInputs(random *rand.Rand, p *puzzle.Puzzle) []string {
 func TestGameScript_agreesWithGo(t *testing.T) {
 	b, random := browsertest.Start(t), rand.New(rand.NewPCG(1, 2))
 	b.Eval(fmt.Sprintf("(() => { %s; window.playInScript = %s })()", Bundle(assets, "js/game.js"), playInScript), nil)
+	puzzles := map[string]*Page{"a user's file": build(t, ownSource(t, longRace))}
 	for _, id := range puzzleLessons(t) {
-		p, src := puzzleOf(t, id), built[id].source
+		lessonPage(t, id, Options{})
+		puzzles[id] = built[id]
+	}
+	for _, id := range slices.Sorted(maps.Keys(puzzles)) {
+		p, src := puzzles[id].plan.Activities.Puzzle.Puzzle, puzzles[id].source
 		for board := range p.Boards {
 			attack := ""
 			if board > 0 {

@@ -22,7 +22,7 @@ func TestPuzzle_inBrowser(t *testing.T) {
 	for name, test := range map[string]func(reader){
 		"enterAlone": puzzlesByEnter, "taps": puzzleByTaps, "history": puzzleHistory, "timeline": winTimeline,
 		"star": puzzleStar, "focus": puzzleFocus, "patch": patchedPuzzle, "links": puzzleLinks, "smallPhone": puzzleOnSmallPhone,
-		"patchesOnItsSide": patchesOnItsSide, "rawRequests": rawRequests,
+		"patchesOnItsSide": patchesOnItsSide, "rawRequests": rawRequests, "playOut": playOut,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -92,6 +92,42 @@ func (r reader) showsGame(g *puzzle.Game) {
 	if last := g.Card().LastMove; !last.IsZero() {
 		r.sees("#narration", last.En)
 	}
+}
+
+// longRace is decided once both clients have read. On its patch, the old attack needs four more steps.
+const longRace = `store postgres
+sql CREATE TABLE bills (n INT)
+sql CREATE TABLE log (n INT)
+rule once <= 1: SELECT count(*) FROM bills
+variant bug
+variant longer
+client W[2] when variant=bug:
+    n = SELECT count(*) FROM bills; if n > 0 stop; INSERT INTO log VALUES (1); INSERT INTO bills VALUES (1)
+client W[2] when variant=longer:
+    n = SELECT count(*) FROM bills; if n > 0 stop;
+    INSERT INTO log VALUES (1); INSERT INTO log VALUES (2); INSERT INTO log VALUES (3); INSERT INTO bills VALUES (1)
+puzzle goal once
+puzzle moves: order
+`
+
+func playOut(r reader) {
+	const offer = `.puzzle [data-key=">"]`
+	page := build(r.t, ownSource(r.t, longRace))
+	g := puzzle.NewGame(page.plan.Activities.Puzzle.Puzzle, 0, "")
+	r.OpenHTML(written(r.t, page, Options{}), "")
+	r.plays(g, "a>")
+	r.finds(fmt.Sprintf("document.querySelectorAll(%q).length", offer), 0)
+	r.plays(g, "b")
+	r.sees("#headline", "Decided")
+	r.sees(offer, "play out the rest")
+	r.Axe()
+	r.plays(g, ">")
+	r.sees("#headline", "You broke it!")
+	r.plays(g, "uuuu")
+	r.Press("L")
+	r.sees(offer, "走完剩下的")
+	r.Click(offer)
+	r.sees("#headline", "复现成功")
 }
 
 func puzzlesByEnter(r reader) {

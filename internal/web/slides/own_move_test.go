@@ -153,6 +153,20 @@ func TestBrowser_payoutInARoom(t *testing.T) {
 	}
 }
 
+func TestBrowser_playOut(t *testing.T) {
+	b := browsertest.Start(t)
+	b.Size(1280, 720)
+	b.OpenHTML(written(t, ownSession(t, "9 min FILE move", markedUp))["deck"], "3")
+	b.Press("ab")
+	if wantInSight(t, b, `.shown [data-key=">"]`, 0) != 1 {
+		t.Fatalf("the board does not offer the rest: %s", b.Text(".shown"))
+	}
+	b.Press(">")
+	if wantInSight(t, b, ".shown.won .damage", leastType) != 1 {
+		t.Errorf("the game is not won: %s", b.Text(".shown"))
+	}
+}
+
 func TestBrowser_longestBoardFits(t *testing.T) {
 	b := browsertest.Start(t)
 	scenario := `store redis postgres

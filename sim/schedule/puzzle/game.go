@@ -8,6 +8,7 @@ const (
 	Restart  = "r"
 	Hint     = "h"
 	CallSafe = "s"
+	PlayOut  = ">"     // plays the rest of a decided game; see [Game.OffersPlayOut]
 	ShowAll  = "tab"   // plays the rest of a shortest win
 	GoOn     = "enter" // does whatever comes next, so that it alone solves a board
 )
@@ -90,6 +91,8 @@ func (g *Game) Press(key string) {
 		g.play(key)
 	case key == Hint:
 		g.hint()
+	case key == PlayOut && g.OffersPlayOut():
+		g.playOut()
 	case key == CallSafe && !g.breaks:
 		g.callSafe()
 	case key == GoOn && g.note == NoteSurvived:
@@ -104,6 +107,7 @@ func (g *Game) Press(key string) {
 	if g.Won() {
 		g.win, g.breaks = g.moves, true
 	}
+	g.breaks = g.breaks || g.OffersPlayOut()
 	g.solved = g.solved || g.Over()
 }
 
@@ -117,6 +121,8 @@ func (g *Game) replay() {
 	g.attack, g.failed, g.note = "", g.moves, NoteSurvived
 	if g.Won() {
 		g.note = NoteStillBreaks
+	} else if g.OffersPlayOut() { // the attack has not failed, but only needs more steps
+		g.note = ""
 	}
 }
 

@@ -27,11 +27,11 @@ const (
 	EndSession   = "o" // the store ends A's session
 )
 
-// Puzzle is a goal with the locks on which to reach it. It never changes.
+// Puzzle is a goal with the locks on which to reach it. It never changes once a game has started.
 type Puzzle struct {
 	Goal  i18n.Text `json:"goal"`
 	Rules i18n.Text `json:"rules"` // Markdown: what the learner needs to know to play
-	Moves []Move    `json:"moves"`
+	Moves []Move    `json:"moves"` // the first two step the clients
 	// LeftOut is Markdown. It names the faults that no move offers, so that "safe" says nothing about them.
 	LeftOut i18n.Text `json:"leftOut"`
 	// Boards has the lock as it is, and then one for each of the lesson's patches, in their order.
@@ -53,6 +53,9 @@ type Board struct {
 	Verdict i18n.Text `json:"verdict"` // Markdown: why it breaks, or why it is safe
 	// Rules replaces those of the puzzle. Only the boards of a user's file have it.
 	Rules i18n.Text `json:"rules,omitzero"`
+	// Rest has the number of steps left at each position from which every order of steps wins, and None at the
+	// others. It is nil without [Puzzle.OfferPlayOut].
+	Rest []int `json:"rest,omitempty"`
 	// Deadlock is a clause of plain text that names a step which can fail with a deadlock. Only a safe board of a
 	// user's file can have it, and its Verdict contains it.
 	Deadlock i18n.Text `json:"-"`

@@ -104,10 +104,16 @@ func (g *Game) Card() Card {
 	}
 	if g.note == NoteShown {
 		c.Title, c.LastMove = TitleYourMove, g.LastMove()
-		return c
+	} else {
+		title, text := g.remark()
+		c.Title, c.Text = title, []i18n.Text{text}
 	}
-	title, text := g.remark()
-	c.Title, c.Text = title, []i18n.Text{text}
+	if g.OffersPlayOut() {
+		c.Tools = slices.Insert(c.Tools, 0, tools(PlayOut)...)
+		if c.Title == TitleYourMove {
+			c.Title = TitleDecided
+		}
+	}
 	return c
 }
 

@@ -59,6 +59,7 @@ var Notes = map[Note]i18n.Text{
 // Titles holds the card's titles.
 var Titles = map[Title]i18n.Text{
 	TitleYourMove:    i18n.New("Your move", "该你了"),
+	TitleDecided:     i18n.New("Decided: every order of steps now wins", "胜负已定：A、B 接下来按什么顺序走都能赢"),
 	TitlePatched:     i18n.New("Does this change hold?", "这个改法防得住吗？"),
 	TitleHint:        i18n.New("Hint", "提示"),
 	TitleNotSafe:     i18n.New("No, it can still be broken", "不对，它还是会出错"),
@@ -75,6 +76,7 @@ type Title string
 // The titles.
 const (
 	TitleYourMove    Title = "yourMove"
+	TitleDecided     Title = "decided"
 	TitlePatched     Title = "patched"
 	TitleHint        Title = "hint"
 	TitleNotSafe     Title = "notSafe"
@@ -91,6 +93,7 @@ var Inputs = map[string]i18n.Text{
 	Restart:  i18n.New("restart", "重来"),
 	Hint:     i18n.New("hint", "提示"),
 	CallSafe: i18n.New("it is safe", "它是安全的"),
+	PlayOut:  i18n.New("play out the rest", "走完剩下的"),
 	ShowAll:  i18n.New("show me", "看答案"),
 	GoOn:     i18n.New("show me one move", "替我走一步"),
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/app"
@@ -103,4 +104,43 @@ func TestOwnPuzzle_longBoardNamesItsKeys(t *testing.T) {
 	a := inPuzzleFile(t, strings.Replace(ownPuzzle, "puzzle say write: *store* it", step, 1))
 	screentest.WantSeen(t, a, "Your move", "read on", "a b step", "h hint")
 	wantUnseen(t, inOwnPuzzle(t), "a b step")
+}
+
+// longRace is decided once both clients have read. On its patch, the old attack needs four more steps.
+const longRace = `store postgres
+sql CREATE TABLE bills (n INT)
+sql CREATE TABLE log (n INT)
+rule once <= 1: SELECT count(*) FROM bills
+variant bug
+variant longer
+client W[2] when variant=bug:
+    n = SELECT count(*) FROM bills; if n > 0 stop; INSERT INTO log VALUES (1); INSERT INTO bills VALUES (1)
+client W[2] when variant=longer:
+    n = SELECT count(*) FROM bills; if n > 0 stop;
+    INSERT INTO log VALUES (1); INSERT INTO log VALUES (2); INSERT INTO log VALUES (3); INSERT INTO bills VALUES (1)
+puzzle goal once
+puzzle moves: order
+`
+
+func TestOwnPuzzle_playOut(t *testing.T) {
+	for _, size := range [][2]int{{60, 24}, {80, 24}, {100, 36}} {
+		a := inPuzzleFile(t, longRace)
+		screentest.Resize(a, size[0], size[1])
+		play(a, "a")
+		wantUnseen(t, a, "play out")
+		play(a, "b")
+		screentest.WantSeen(t, a, "Decided: every order of steps now wins", "play out the rest")
+		play(a, puzzle.PlayOut)
+		screentest.WantSeen(t, a, "You broke it!")
+		wantPlayed(t, a, "abaabb")
+		play(a, puzzle.Undo)
+		wantPlayed(t, a, "abaab")
+		play(a, "b")
+		enterUntil(t, a, "Do they hold?")
+		screentest.Press(a, "1", "enter")
+		screentest.WantSeen(t, a, "Decided")
+		wantUnseen(t, a, "it is safe")
+		screentest.Press(a, "》") // as a Chinese input method types it
+		screentest.WantSeen(t, a, "You broke it!")
+	}
 }

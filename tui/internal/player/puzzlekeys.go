@@ -35,7 +35,8 @@ var shortHints = map[string][]screen.Hint{
 
 // toolRanks orders the tools in the footer, which names them below a picture.
 var toolRanks = map[string]int{
-	puzzle.CallSafe: 1, duel.Save.Key: 2, puzzle.Undo: 3, puzzle.Restart: 4, puzzle.Hint: 5, puzzle.ShowAll: 30,
+	puzzle.PlayOut: 1, puzzle.CallSafe: 1, duel.Save.Key: 2,
+	puzzle.Undo: 3, puzzle.Restart: 4, puzzle.Hint: 5, puzzle.ShowAll: 30,
 }
 
 // stepHint names all moves that step a client or a replica. They share one hint in a narrow footer.
@@ -65,7 +66,7 @@ func (p *Player) puzzleKeys() (keys []screen.Key) {
 		if game.Over() && !slices.Contains(card.Tools, input) {
 			k.Off = func() i18n.Text { return textOver }
 		}
-		if hasPicture && slices.Contains(card.Tools, input) {
+		if hasPicture && slices.Contains(card.Tools, input) || input.Key == puzzle.PlayOut && !cardNamesKeys {
 			k = k.Ranked(toolRanks[input.Key])
 		} else if cardNamesKeys || p.cursor.Presenting() {
 			k = screen.Unhinted(k)

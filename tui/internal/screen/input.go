@@ -54,6 +54,8 @@ func keycap(r rune) rune {
 		return r - '！' + '!'
 	case r == '、':
 		return '/'
+	case r == '》':
+		return '>'
 	case r == '。':
 		return '.'
 	case r == '\u3000':

@@ -58,3 +58,14 @@ func TestPresent_ownVote(t *testing.T) {
 	st.Press(app, "enter", "h")
 	st.WantSeen(t, app, "h) name8")
 }
+
+func TestPresent_ownPlayOut(t *testing.T) {
+	app, p, _ := start(t, ownMove(t, 0), 80, 24)
+	for p.slide().puzzle == nil {
+		st.Press(app, "enter")
+	}
+	st.Press(app, "a", "b")
+	st.WantSeen(t, app, "Decided", "play out the rest")
+	st.Press(app, ">")
+	st.WantSeen(t, app, "You broke it!")
+}

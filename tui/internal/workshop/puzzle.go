@@ -11,9 +11,14 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
-// roomTools are the inputs that a speaker has besides the moves.
-var roomTools = []puzzle.Move{
-	{Key: puzzle.Undo, Label: puzzle.Inputs[puzzle.Undo]}, {Key: puzzle.Restart, Label: puzzle.Inputs[puzzle.Restart]},
+// roomTools returns the inputs that a speaker has besides the moves.
+func roomTools(g *puzzle.Game) (tools []puzzle.Move) {
+	for _, key := range []string{puzzle.PlayOut, puzzle.Undo, puzzle.Restart} {
+		if key != puzzle.PlayOut || g.OffersPlayOut() {
+			tools = append(tools, puzzle.Move{Key: key, Label: puzzle.Inputs[key]})
+		}
+	}
+	return tools
 }
 
 // game returns the slide's puzzle after the room's moves.
@@ -36,7 +41,7 @@ func (p *presenter) puzzleKeys() (keys []screen.Key) {
 	if p.slide().puzzle == nil {
 		return nil
 	}
-	for _, input := range slices.Concat(p.slide().puzzle.Moves, roomTools) {
+	for _, input := range slices.Concat(p.slide().puzzle.Moves, roomTools(p.game())) {
 		keys = append(keys, screen.Unhinted(screen.Action(input.Label, func() { p.play(input.Key) }, input.Key)))
 	}
 	return keys
@@ -45,7 +50,7 @@ func (p *presenter) puzzleKeys() (keys []screen.Key) {
 func (p *presenter) puzzleView(part *agenda.Part) *runscreen.View {
 	g := p.game()
 	card := g.Card()
-	card.Tools = roomTools
+	card.Tools = roomTools(g)
 	v := &runscreen.View{
 		Theme: p.app.Theme, Lang: p.show.Lang, Width: p.app.Width, Height: p.app.Height, Cache: &p.slide().stage.layouts,
 		Lesson: catalog.Lesson{Title: part.Title}, Presenting: true, Settings: runscreen.Settings{Scroll: p.scroll()},

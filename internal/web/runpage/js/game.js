@@ -2,6 +2,9 @@
 
 const noIndex = -1;
 
+/** The number of remaining steps from which a decided game offers to play them. */
+const leastRest = 3;
+
 /**
  * @param {number} board
  * @param {string} attack on a patch: the moves that replay first
@@ -74,6 +77,11 @@ export class Play {
     return first < 0 ? 0 : this.game.path.length - first;
   }
 
+  /** The key that plays out the rest, if the moves have decided the game. Otherwise the list is empty. */
+  get playOutKeys() {
+    return this.game.moves && (this.board.rest?.[this.at] ?? 0) >= leastRest ? [">"] : [];
+  }
+
   /** @param {string} key */
   moveOf(key) {
     return this.puzzle.moves.findIndex((move) => move.key === key);
@@ -87,6 +95,7 @@ export class Play {
     else if (key === "r") this.backTo(0);
     else if (!this.won) this.act(key);
     if (this.won) Object.assign(game, { win: game.moves, breaks: true });
+    if (this.playOutKeys.length) game.breaks = true;
   }
 
   /** @param {string} key */
@@ -94,6 +103,7 @@ export class Play {
     const { game } = this;
     if (this.moveOf(key) >= 0) this.move(key);
     else if (key === "h") this.hint();
+    else if (this.playOutKeys.includes(key)) this.playOut();
     else if (key === "s" && !game.breaks) this.callSafe();
     else if (key === "enter" && game.note === "survived") this.backTo(0);
     else if (key === "enter") this.showMove();
@@ -104,6 +114,12 @@ export class Play {
     for (const key of this.game.attack) if (!this.won) this.move(key);
     this.game.skipped = this.game.moves !== this.game.attack;
     Object.assign(this.game, { attack: "", failed: this.game.moves, note: this.won ? "stillBreaks" : "survived" });
+    if (this.playOutKeys.length) this.game.note = "";
+  }
+
+  playOut() {
+    const { rest = [] } = this.board;
+    while (!this.won) this.move(rest[this.successors[0]] === rest[this.at] - 1 ? "a" : "b");
   }
 
   /** @param {number} moves how many to keep */
@@ -187,9 +203,10 @@ export class Play {
     const winTitle = game.note === "stillBreaks" ? game.note : game.aided ? "broken" : "youBroke";
     if (this.won) return { title: winTitle, text: [board.verdict], tools: ["u", "r"] };
     if (this.over) return { title: game.aided ? "safe" : "right", text: [board.verdict, puzzle.leftOut], tools: ["r"] };
-    const tools = [...(game.breaks ? [] : ["s"]), "u", "r", "h", "tab"];
-    if (game.note === "shown") return { title: "yourMove", text: [], moved: true, tools, onward: puzzle.inputs.enter };
-    const { title = "yourMove", text, subject } = this.remark();
+    const tools = [...this.playOutKeys, ...(game.breaks ? [] : ["s"]), "u", "r", "h", "tab"];
+    const usualTitle = this.playOutKeys.length ? "decided" : "yourMove";
+    if (game.note === "shown") return { title: usualTitle, text: [], moved: true, tools, onward: puzzle.inputs.enter };
+    const { title = usualTitle, text, subject } = this.remark();
     return { title, text: [text], subject, tools, onward: puzzle.onward[game.note] ?? puzzle.inputs.enter };
   }
 

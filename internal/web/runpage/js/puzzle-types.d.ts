@@ -10,6 +10,7 @@ interface PuzzleGraph {
 }
 interface PuzzleBoard extends PuzzleGraph {
   toWin: number[];
+  rest?: number[];
   label: Words;
   rules?: Markup;
   idea: Markup;

@@ -55,7 +55,7 @@ export function pressInPuzzle(name) {
   const play = shownPlay();
   if (!play) return false;
   const key = (!state.presenting && !play.over && otherPuzzleKeys[name]) || name;
-  const takes = play.moveOf(key) >= 0 || /^[urhs]$/.test(key);
+  const takes = play.moveOf(key) >= 0 || /^[urhs>]$/.test(key);
   if (takes && (!play.over || play.card().tools.includes(key))) playKey(key);
   return takes || (/^[a-z]$/i.test(key) && !"pJL".includes(key));
 }
@@ -131,7 +131,7 @@ export function puzzleParts() {
     graph: play.board,
     path: game.path,
     won,
-    tools: [...(patch ? ["s"] : []), "u", "r", "h", "tab"],
+    tools: [...play.playOutKeys, ...(patch ? ["s"] : []), "u", "r", "h", "tab"],
     enabled: over ? tools : [...tools, ...puzzle.moves.map(({ key }) => key)],
     press: playKey,
     say,

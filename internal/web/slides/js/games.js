@@ -3,7 +3,7 @@ import { boardOf } from "../../runpage/js/board.js";
 import { fill, holdsContent, selectAll, shrinkToFit } from "../../runpage/js/dom.js";
 import { newGame, Play } from "../../runpage/js/game.js";
 
-const gameTools = ["u", "r"];
+const gameTools = (/** @type {Play} */ play) => [...play.playOutKeys, "u", "r"];
 
 /** @type {Map<HTMLElement, Puzzle>} by slide */
 const puzzles = new Map();
@@ -27,7 +27,7 @@ export function playOn(slide, moves) {
  * @param {Play} play
  * @param {string} key
  */
-export const isGameKey = (play, key) => play.moveOf(key) >= 0 || gameTools.includes(key);
+export const isGameKey = (play, key) => play.moveOf(key) >= 0 || gameTools(play).includes(key);
 
 /**
  * @param {HTMLElement} slide
@@ -38,10 +38,10 @@ export function showGame(slide, play, press) {
   const { puzzle, board, game, won, successors } = play;
   const say = (/** @type {Words} */ text = "") =>
     typeof text === "string" ? text : text[+document.documentElement.lang.startsWith("zh")];
-  const enabled = [...puzzle.moves.filter((_, i) => !won && successors[i] >= 0).map(({ key }) => key), ...gameTools];
+  const enabled = [...puzzle.moves.filter((_, i) => !won && successors[i] >= 0).map(({ key }) => key), ...gameTools(play)];
   const focused = document.activeElement?.getAttribute("data-key");
   const holder = /** @type {HTMLElement} */ (slide.querySelector(".game"));
-  fill(holder, boardOf({ puzzle, graph: board, path: game.path, won, tools: gameTools, enabled, press, say }));
+  fill(holder, boardOf({ puzzle, graph: board, path: game.path, won, tools: gameTools(play), enabled, press, say }));
   slide.classList.toggle("won", won);
   slide.classList.toggle("dead-end", !!board.toWin && play.lost > 0); // an interview's board does not know
   /** @type {HTMLElement | null} */ (holder.querySelector(`[data-key="${focused}"]`))?.focus();

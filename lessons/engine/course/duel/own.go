@@ -38,6 +38,7 @@ func NewOwn(sc *script.Scenario, s *schedule.Solution) *Own {
 	for i, v := range s.Variants {
 		r.boards, texts.Boards = append(r.boards, v.Board), append(texts.Boards, ownBoard(sc, s, i))
 	}
+	s.OfferPlayOut()
 	return &Own{s, r}
 }
 
