@@ -144,3 +144,11 @@ func TestOwnPuzzle_playOut(t *testing.T) {
 		screentest.WantSeen(t, a, "You broke it!")
 	}
 }
+
+func TestOwnPuzzle_longBoardNamesTheSavedFile(t *testing.T) {
+	t.Chdir(t.TempDir())
+	step := "puzzle say write: " + strings.Repeat("store the number ", 40)
+	a := inPuzzleFile(t, strings.Replace(ownPuzzle, "puzzle say write: *store* it", step, 1))
+	play(a, "babaw")
+	screentest.WantSeen(t, a, "lockstep verify own-attack.scn")
+}

@@ -139,7 +139,9 @@ func (f *Frame) layOutPanel() {
 	p := whole.squeezed(room - need)
 	if len(p)+min(need, leastCard) > room {
 		f.top, f.body, f.card.Least = 1, func(cells.Area) {}, room
-		f.card.PrependWith(func() { v.addPanel(f.card) })
+		if v.Dialog == nil { // the panel would push a dialog's text out of sight
+			f.card.PrependWith(func() { v.addPanel(f.card) })
+		}
 		return
 	}
 	if p.heading() == nil {
