@@ -98,7 +98,7 @@ func boxAt(column int) string {
 // seesMarks checks which columns of a row show the reader's mark.
 func (v visitor) seesMarks(row int, columns string) {
 	v.t.Helper()
-	v.finds(fmt.Sprintf(`[...grid.tBodies[%d].querySelectorAll(".mine")]
+	v.finds(fmt.Sprintf(`[...grid.tBodies[%d].querySelectorAll(".mine:not(.missed)")]
 		.flatMap((e, i) => e.checkVisibility() ? [i] : []).join() == %q`, row, columns))
 }
 
