@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func leadsTo(a, b, wait int) Position { return Position{Next: []int{a, b, wait}} }
+func to(a, b, wait int) Position { return Position{Next: []int{a, b, wait}} }
 
 var wonPosition = Position{Won: true, Next: []int{None, None, None}}
 
@@ -15,13 +15,13 @@ func TestGraph_restOfGames(t *testing.T) {
 		positions []Position
 		want      []int
 	}{
-		"both orders win":      {[]Position{leadsTo(1, 2, None), leadsTo(2, 2, None), wonPosition}, []int{1, 1, 0}},
-		"a refused retry":      {[]Position{leadsTo(0, 1, None), wonPosition}, []int{1, 0}},
-		"only refused retries": {[]Position{leadsTo(0, 0, 1), wonPosition}, []int{None, 0}},
-		"only a wait wins":     {[]Position{leadsTo(None, None, 1), wonPosition}, []int{None, 0}},
-		"one order gets stuck": {[]Position{leadsTo(1, 2, 0), leadsTo(None, None, 2), wonPosition}, []int{None, None, 0}},
-		"a wait can lose":      {[]Position{leadsTo(2, None, 1), leadsTo(None, None, 1), wonPosition}, []int{1, None, 0}},
-		"a circle":             {[]Position{leadsTo(1, 2, None), leadsTo(0, 2, None), wonPosition}, []int{None, None, 0}},
+		"both orders win":      {[]Position{to(1, 2, None), to(2, 2, None), wonPosition}, []int{1, 1, 0}},
+		"a refused retry":      {[]Position{to(0, 1, None), wonPosition}, []int{1, 0}},
+		"only refused retries": {[]Position{to(0, 0, 1), wonPosition}, []int{None, 0}},
+		"only a wait wins":     {[]Position{to(None, None, 1), wonPosition}, []int{None, 0}},
+		"one order gets stuck": {[]Position{to(1, 2, 0), to(None, None, 2), wonPosition}, []int{None, None, 0}},
+		"a wait can lose":      {[]Position{to(2, None, 1), to(None, None, 1), wonPosition}, []int{1, None, 0}},
+		"a circle":             {[]Position{to(1, 2, None), to(0, 2, None), wonPosition}, []int{None, None, 0}},
 	} {
 		if got := (&Graph{Positions: c.positions}).restOfGames(); !slices.Equal(got, c.want) {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)
@@ -34,8 +34,8 @@ func TestGraph_restOfGames(t *testing.T) {
 func longPuzzle() *Puzzle {
 	p := testPuzzle()
 	b := NewBoard(Graph{Columns: []Column{{Next: None}}, Stores: [][]int{nil}, Positions: []Position{
-		leadsTo(1, 6, 0), leadsTo(2, 3, 5), leadsTo(2, 3, 2), leadsTo(4, None, 3), leadsTo(5, None, 4), wonPosition,
-		leadsTo(None, None, 6),
+		to(1, 6, 0), to(2, 3, 5), to(2, 3, 2), to(4, None, 3), to(5, None, 4), wonPosition,
+		to(None, None, 6),
 	}})
 	p.Boards = []*Board{b, b}
 	return p
@@ -76,7 +76,7 @@ func TestGame_playOut(t *testing.T) {
 
 func TestGame_playOutNeedsAMoveAndTheOffer(t *testing.T) {
 	p := longPuzzle()
-	p.Boards[0].Positions[0] = leadsTo(1, 1, 0) // the start is decided
+	p.Boards[0].Positions[0] = to(1, 1, 0) // the start is decided
 	g := NewGame(p, 0, "")
 	g.Press(StepA)
 	if g.OffersPlayOut() {

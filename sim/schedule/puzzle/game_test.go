@@ -17,7 +17,6 @@ func testPuzzle() *Puzzle {
 		b.Idea, b.Verdict = i18n.Same("idea"), i18n.Same("verdict")
 		return b
 	}
-	to := func(next ...int) Position { return Position{Next: next} }
 	won := Position{Won: true, Next: []int{None, None, 2}}
 	return &Puzzle{
 		Rules: i18n.Same("rules"), LeftOut: i18n.Same("left out"),
