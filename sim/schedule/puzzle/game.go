@@ -8,6 +8,7 @@ const (
 	Restart  = "r"
 	Hint     = "h"
 	CallSafe = "s"
+	PlayOut  = ">"     // plays the rest of a decided game; see [Game.OffersPlayOut]
 	ShowAll  = "tab"   // plays the rest of a shortest win
 	GoOn     = "enter" // does whatever comes next, so that it alone solves a board
 )
@@ -15,9 +16,10 @@ const (
 // Game is a learner's play on one board. The page has the same rules in js/game.js, and a test compares the two.
 type Game struct {
 	*Puzzle
-	board  int
-	attack string // the moves that replay first on a patch; empty once they have
-	failed string // those that took effect then
+	board   int
+	attack  string // the moves that replay first on a patch; empty once they have
+	failed  string // those that took effect then
+	skipped bool   // the replay has left out a move that changed nothing
 
 	path    []int  // the positions so far, from the start
 	moves   string // the keys between them
@@ -89,6 +91,8 @@ func (g *Game) Press(key string) {
 		g.play(key)
 	case key == Hint:
 		g.hint()
+	case key == PlayOut && g.OffersPlayOut():
+		g.playOut()
 	case key == CallSafe && !g.breaks:
 		g.callSafe()
 	case key == GoOn && g.note == NoteSurvived:
@@ -103,6 +107,7 @@ func (g *Game) Press(key string) {
 	if g.Won() {
 		g.win, g.breaks = g.moves, true
 	}
+	g.breaks = g.breaks || g.OffersPlayOut()
 	g.solved = g.solved || g.Over()
 }
 
@@ -112,9 +117,12 @@ func (g *Game) replay() {
 			g.play(string(key))
 		}
 	}
+	g.skipped = g.moves != g.attack
 	g.attack, g.failed, g.note = "", g.moves, NoteSurvived
 	if g.Won() {
 		g.note = NoteStillBreaks
+	} else if g.OffersPlayOut() { // the attack has not failed, but only needs more steps
+		g.note = ""
 	}
 }
 

@@ -17,7 +17,6 @@ func testPuzzle() *Puzzle {
 		b.Idea, b.Verdict = i18n.Same("idea"), i18n.Same("verdict")
 		return b
 	}
-	to := func(next ...int) Position { return Position{Next: next} }
 	won := Position{Won: true, Next: []int{None, None, 2}}
 	return &Puzzle{
 		Rules: i18n.Same("rules"), LeftOut: i18n.Same("left out"),
@@ -87,6 +86,16 @@ func TestGame_replayThatStillWins(t *testing.T) {
 	g.Press(GoOn)
 	if card := g.Card(); card.Title != TitleStillBreaks || g.Win() != "aab" || !g.Solved() {
 		t.Errorf("title %s after %q", card.Title, g.Win())
+	}
+}
+
+func TestGame_replayNamesSkippedMoves(t *testing.T) {
+	for attack, want := range map[string]Note{"ab": NoteSurvived, "bab": NoteSkipped, "atb": NoteSkipped} {
+		g := NewGame(testPuzzle(), 2, attack)
+		g.Press(GoOn)
+		if got := g.Card().Text[0]; got != Notes[want] {
+			t.Errorf("after %q the card says %q", attack, got.En)
+		}
 	}
 }
 

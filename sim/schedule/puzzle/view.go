@@ -105,10 +105,16 @@ func (g *Game) Card() Card {
 	}
 	if g.note == NoteShown {
 		c.Title, c.LastMove = TitleYourMove, g.LastMove()
-		return c
+	} else {
+		title, text := g.remark()
+		c.Title, c.Text = title, []i18n.Text{text}
 	}
-	title, text := g.remark()
-	c.Title, c.Text = title, []i18n.Text{text}
+	if g.OffersPlayOut() {
+		c.Tools = slices.Insert(c.Tools, 0, tools(PlayOut)...)
+		if c.Title == TitleYourMove {
+			c.Title = TitleDecided
+		}
+	}
 	return c
 }
 
@@ -139,7 +145,12 @@ func (g *Game) remark() (Title, i18n.Text) {
 		return TitleHint, say(g.note, i18n.Same(strconv.Itoa(g.lost())))
 	case NoteNoWin:
 		return TitleHint, Notes[g.note]
-	case NoteSurvived, NoteTakenBack:
+	case NoteSurvived:
+		if g.skipped {
+			return TitleYourMove, Notes[NoteSkipped]
+		}
+		return TitleYourMove, Notes[g.note]
+	case NoteTakenBack:
 		return TitleYourMove, Notes[g.note]
 	}
 	switch {

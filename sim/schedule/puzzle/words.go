@@ -10,6 +10,7 @@ const (
 	NotePatched     Note = "patched"
 	NoteStillBreaks Note = "stillBreaks"
 	NoteSurvived    Note = "survived"
+	NoteSkipped     Note = "skipped" // the text of NoteSurvived if the replay has left moves out
 	NoteAnew        Note = "anew"
 	NoteCannot      Note = "cannot"
 	NoteRefused     Note = "refused"
@@ -33,8 +34,11 @@ var Notes = map[Note]i18n.Text{
 		"Will the moves that won still win? They are played again first.",
 		"刚才复现问题的步骤还管用吗？先重放一遍看看。"),
 	NoteSurvived: i18n.New(
-		"**The old attack failed.** Any blocked moves were skipped. More moves may reach the goal. Carry on, attack it anew, or call it safe.",
-		"**刚才的步骤没能复现问题。** 走不了的步骤已跳过。再走几步也许能达成目标。可以接着走、重新试一次，或者判定它安全。"),
+		"**The old attack failed.** More moves may reach the goal. Carry on, attack it anew, or call it safe.",
+		"**刚才的步骤没能复现问题。** 再走几步也许能达成目标。可以接着走、重新试一次，或者判定它安全。"),
+	NoteSkipped: i18n.New(
+		"**The old attack failed.** Some of its moves had no effect here. More moves may reach the goal. Carry on, attack it anew, or call it safe.",
+		"**刚才的步骤没能复现问题。** 其中有的步骤在这里没有效果。再走几步也许能达成目标。可以接着走、重新试一次，或者判定它安全。"),
 	NoteAnew: i18n.New(
 		"Find another order that reaches the goal. If you think that there is none, call it safe.",
 		"换个顺序来达成目标。如果你认为做不到，就判定它安全。"),
@@ -55,6 +59,7 @@ var Notes = map[Note]i18n.Text{
 // Titles holds the card's titles.
 var Titles = map[Title]i18n.Text{
 	TitleYourMove:    i18n.New("Your move", "该你了"),
+	TitleDecided:     i18n.New("Decided: every order of steps now wins", "胜负已定：A、B 接下来按什么顺序走都能赢"),
 	TitlePatched:     i18n.New("Does this change hold?", "这个改法防得住吗？"),
 	TitleHint:        i18n.New("Hint", "提示"),
 	TitleNotSafe:     i18n.New("No, it can still be broken", "不对，它还是会出错"),
@@ -71,6 +76,7 @@ type Title string
 // The titles.
 const (
 	TitleYourMove    Title = "yourMove"
+	TitleDecided     Title = "decided"
 	TitlePatched     Title = "patched"
 	TitleHint        Title = "hint"
 	TitleNotSafe     Title = "notSafe"
@@ -87,6 +93,7 @@ var Inputs = map[string]i18n.Text{
 	Restart:  i18n.New("restart", "重来"),
 	Hint:     i18n.New("hint", "提示"),
 	CallSafe: i18n.New("it is safe", "它是安全的"),
+	PlayOut:  i18n.New("play out the rest", "走完剩下的"),
 	ShowAll:  i18n.New("show me", "看答案"),
 	GoOn:     i18n.New("show me one move", "替我走一步"),
 }

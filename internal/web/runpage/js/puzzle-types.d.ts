@@ -12,6 +12,7 @@ interface PuzzleGraph {
 }
 interface PuzzleBoard extends PuzzleGraph {
   toWin: number[];
+  rest?: number[];
   label: Words;
   rules?: Markup;
   idea: Markup;
@@ -37,6 +38,7 @@ interface Game {
   board: number;
   attack: string;
   failed: string;
+  skipped: boolean;
   path: number[];
   moves: string;
   note: string;
