@@ -21,9 +21,11 @@ func benchFile(b *testing.B, name string) *script.Scenario {
 func BenchmarkVerdicts(b *testing.B) {
 	sc := benchFile(b, "payout")
 	for b.Loop() {
-		if _, err := (Solver{}).Verdicts(b.Context(), sc); err != nil {
+		s, err := Solver{}.Verdicts(b.Context(), sc)
+		if err != nil {
 			b.Fatal(err)
 		}
+		b.Log(wins(s))
 	}
 }
 

@@ -59,16 +59,16 @@ func (s *sightings) observer(b *Board) func(*trace.Trace) {
 }
 
 // judge searches a board with the usual moves. If they find no win, it tries the extra ones, and then random times.
+// A quick search begins with the extra moves.
 // With an error, it still returns its sightings.
 func (s solving) judge(ctx context.Context, v SolvedVariant) (found verdict, err error) {
-	last := s.newSearch(v.Board)
-	last.verdictOnly, last.deep, last.observe = s.quick, s.quick, found.observer(v.Board)
-	if s.quick {
-		err = last.run(ctx)
-	} else {
+	var last *search
+	if !s.quick {
+		last = s.newSearch(v.Board)
+		last.observe = found.observer(v.Board)
 		found.graph, err = last.runForGraph(ctx)
 	}
-	if err == nil && last.win == nil && v.waits {
+	if s.quick || err == nil && last.win == nil && v.waits {
 		last = s.newSearch(v.with(extraMoves))
 		last.verdictOnly, last.deep, last.observe = true, s.quick, found.observer(v.Board)
 		err = last.run(ctx)

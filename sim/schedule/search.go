@@ -65,7 +65,7 @@ type search struct {
 	moves  []puzzle.Move
 	nodes  []*node
 	next   [][]edge // for each node and move; nil until the node is expanded
-	open   []int    // the nodes that have yet to be expanded, in the order of finding
+	open   []int    // the nodes that have yet to be expanded
 	index  map[identity]int
 	events int
 	win    *node // the first one
@@ -123,12 +123,16 @@ func (s *search) run(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		waiting := len(s.open)
 		for i, successors := range all {
 			var next []edge
 			for _, n := range successors {
 				next = append(next, s.add(n))
 			}
 			s.next[from[i]] = next
+		}
+		if s.deep { // it goes on with the first move of the first node, so that a win has few needless waits
+			slices.Reverse(s.open[waiting:])
 		}
 		if s.progress != nil {
 			s.progress(len(all))
@@ -142,6 +146,7 @@ func (s *search) nextBatch() (nodes []int) {
 	if s.deep {
 		first := max(len(s.open)-deepBatch, 0)
 		nodes, s.open = slices.Clone(s.open[first:]), s.open[:first]
+		slices.Reverse(nodes)
 	} else {
 		count := min(batch, len(s.open))
 		nodes, s.open = s.open[:count], s.open[count:]

@@ -11,7 +11,7 @@ var Invitation = i18n.New("See what breaks which lock", "看看各种锁在什�
 // Intro precedes the summary, and Legend follows it. Both are Markdown.
 var (
 	Intro = i18n.New("Each entry is the worst that we found in runs of the real lock code. "+
-		"No lock stops a late write by itself: what differs is whether it gives you a fencing token, and what it makes of its own servers' faults.",
+		"No lock stops a late write by itself: what differs is whether it gives you a fencing token, and how it copes with faults of its own servers.",
 		"每一格都是实际运行锁的代码后找到的最坏结果。单靠锁，哪一种都拦不住延迟到达的写入；区别在于有没有 fencing token，以及锁服务自身出故障时表现如何。")
 	Legend = i18n.New("With two holders or a stale write, the data are at risk unless they check a token or a version. "+
 		"\"Safe\" means that no run broke the lock, which is no proof. "+

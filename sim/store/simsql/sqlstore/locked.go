@@ -13,8 +13,8 @@ import (
 var (
 	orderBy = regexp.MustCompile(`\bORDER BY (.*?)( LIMIT\b| FOR\b| LOCK\b| \)|$)`)
 	// waitsForRows matches FOR UPDATE, and a write that can meet existing rows.
-	waitsForRows = regexp.MustCompile(`\b(UPDATE|DELETE|REPLACE|MERGE|INSERT IGNORE|ON CONFLICT)\b`)
-	neverWaits   = regexp.MustCompile(`\b(NOWAIT|SKIP LOCKED)\b`)
+	waitsForRows = sqltext.NewPattern(`\b(UPDATE|DELETE|REPLACE|MERGE|INSERT IGNORE|ON CONFLICT)\b`)
+	neverWaits   = sqltext.NewPattern(`\b(NOWAIT|SKIP LOCKED)\b`)
 )
 
 // noteLocked adds to the execution of a scenario's own statement that it has locked several rows, if it has.

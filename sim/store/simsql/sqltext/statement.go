@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/lockstep-sim/lockstep/base/memo"
 	"github.com/lockstep-sim/lockstep/base/slicex"
@@ -57,18 +58,27 @@ var Outline = memo.Of(func(statement string) string {
 	return strings.Join(words, " ")
 })
 
+// Pattern is a regular expression that remembers its results, since a search sends the same statements in every run.
+type Pattern func(outline string) bool
+
+// NewPattern is like [regexp.MustCompile].
+func NewPattern(expr string) Pattern { return memo.Of(regexp.MustCompile(expr).MatchString) }
+
+// MatchString reports whether an outline contains a match.
+func (p Pattern) MatchString(outline string) bool { return p(outline) }
+
 // Patterns for outlines.
 var (
 	// Begins matches a statement that begins a transaction.
-	Begins = regexp.MustCompile(`^(BEGIN|START)\b|^(COMMIT|ROLLBACK)( \w+)? AND CHAIN\b`)
+	Begins = NewPattern(`^(BEGIN|START)\b|^(COMMIT|ROLLBACK)( \w+)? AND CHAIN\b`)
 	// Ends matches one that ends a transaction. ROLLBACK TO does not.
-	Ends = regexp.MustCompile(`^COMMIT\b|^ROLLBACK( WORK| TRANSACTION)?($| AND| NO| RELEASE)`)
+	Ends = NewPattern(`^COMMIT\b|^ROLLBACK( WORK| TRANSACTION)?($| AND| NO| RELEASE)`)
 	// Locks matches one that takes an advisory or named lock. Package verbs has the pattern for releasing it.
-	Locks = regexp.MustCompile(`\b(PG_(TRY_)?ADVISORY_(XACT_)?LOCK(_SHARED)?|GET_LOCK) \(`)
+	Locks = NewPattern(`\b(PG_(TRY_)?ADVISORY_(XACT_)?LOCK(_SHARED)?|GET_LOCK) \(`)
 	// OnlyLocks matches a query whose only value is the result of such a function for taking or releasing.
-	OnlyLocks = regexp.MustCompile(`^SELECT (PG_(TRY_)?ADVISORY_\w+|GET_LOCK|RELEASE_LOCK) \(([^()]|\([^()]*\))*\)( AS \S+)?( ;)?$`)
+	OnlyLocks = NewPattern(`^SELECT (PG_(TRY_)?ADVISORY_\w+|GET_LOCK|RELEASE_LOCK) \(([^()]|\([^()]*\))*\)( AS \S+)?( ;)?$`)
 	// LocksRows matches a locking read.
-	LocksRows = regexp.MustCompile(`\bFOR (NO KEY |KEY )?(UPDATE|SHARE)\b|\bLOCK IN SHARE MODE\b`)
+	LocksRows = NewPattern(`\bFOR (NO KEY |KEY )?(UPDATE|SHARE)\b|\bLOCK IN SHARE MODE\b`)
 )
 
 // maxShown is how many characters [Printable] keeps.
@@ -76,8 +86,10 @@ const maxShown = 200
 
 // Printable returns the start of a statement, a value or a server's message as one line that cannot control a terminal.
 func Printable(text string) string {
-	if runes := []rune(text); len(runes) > maxShown {
-		text = string(runes[:maxShown]) + "…"
+	if utf8.RuneCountInString(text) > maxShown {
+		text = string([]rune(text)[:maxShown]) + "…"
 	}
-	return textfile.Escape(text, strconv.IsGraphic)
+	return escaped(text)
 }
+
+var escaped = memo.Of(func(text string) string { return textfile.Escape(text, strconv.IsGraphic) })

@@ -1,0 +1,72 @@
+package cli
+
+import (
+	"io/fs"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/scenarios"
+)
+
+// TestDatabase_postgres follows the manual's example, and gives its file to every command that writes a puzzle.
+func TestDatabase_postgres(t *testing.T) {
+	const password = "open-sesame" // which this server ignores
+	url := strings.Replace(realserver.Postgres(t, "fsync=off").DSN(), "postgres@", "postgres:"+password+"@", 1)
+	page := manualSection(t, "incidents.md", "On your own database")
+	dir := t.TempDir()
+	t.Chdir(dir)
+	t.Setenv("XDG_CACHE_HOME", filepath.Join(dir, "cache"))
+	write(t, "tickets.scn", page.find("(?s)```\n(.*?)```"))
+	write(t, "workshop.txt", "title T\n8 min tickets.scn move\n5 min incidents/unlock-before-commit\n")
+	write(t, "interview.txt", "interview T\n8 min puzzle tickets.scn\n")
+
+	got := commandLine("verify tickets.scn")
+	if first, _, _ := strings.Cut(got.stderr, "\n"); got.status != statusUsage || !strings.Contains(first, "--database postgres://") {
+		t.Errorf("without a server: %+v", got)
+	}
+	for command, want := range map[string][]string{
+		page.find(`\n    lockstep (verify \S+)`): {"shipped falls to", "no order of these moves breaks locked", "ran on PostgreSQL 1"},
+		"play tickets.scn --plain":               {"ran on PostgreSQL 1"},
+		"export tickets.scn -o page.html":        nil,
+		"training workshop.txt -o workshop":      {"runs its SQL on mysql, but the URL is one of postgres, so it ran without that server"},
+		"interview interview.txt -o interview":   nil,
+	} {
+		got := commandLine(command + " --database " + url)
+		said := strings.Join(strings.Fields(got.stdout+got.stderr), " ")
+		for _, part := range want {
+			if !strings.Contains(said, part) {
+				t.Errorf("%s does not say %q: %s", command, part, said)
+			}
+		}
+		if got.status != statusOK || strings.Contains(said, password) {
+			t.Errorf("%s: %+v", command, got)
+		}
+	}
+	for _, name := range []string{"page.html", "workshop/deck.html", "interview/candidate.html"} {
+		if !strings.Contains(read(t, name), "‹uuid›") {
+			t.Errorf("%s lacks the rows of the server", name)
+		}
+	}
+	err := filepath.WalkDir(".", func(path string, file fs.DirEntry, err error) error {
+		if err == nil && !file.IsDir() && strings.Contains(read(t, path), password) {
+			t.Errorf("%s contains the password", path)
+		}
+		return err
+	})
+	if err != nil {
+		t.Error(err)
+	}
+	scenarios.VerifyOn(t, "tickets.scn", url)
+}
+
+// The player refuses this file for the name of its variant, which does not matter to a test.
+func TestVerify_passesWhatATestPasses(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "own.scn", "resource n=0\nvariant attack expect no-violation\nclient W[2] every 1s: read n; write n=1\n"+
+		"puzzle goal no-lost-update\npuzzle moves: order\n")
+	wantParts(t, commandLine("verify own.scn"), statusOK, "falls to", "nobody can play it", "rename the variant")
+	wantParts(t, commandLine("play own.scn --plain"), statusUsage, "rename the variant")
+	scenarios.Verify(t, "own.scn")
+}
