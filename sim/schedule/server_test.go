@@ -72,13 +72,14 @@ func TestOnServer_mariaDB(t *testing.T) {
 // testVerdictsOn takes the server's functions for a UUID, the time and a random number.
 func testVerdictsOn(ctx context.Context, t *testing.T, store, uuid, now, random string) {
 	const run = "; if n = 1 INSERT INTO runs VALUES (1)"
+	const holds = "fix false ."
 	stamp := "UPDATE jobs SET changed = " + now + "; "
 	for name, c := range map[string]struct{ fix, want string }{
-		"claim":       {claim, "fix holds"},
-		"stored time": {"n = UPDATE jobs SET changed = " + now + " WHERE changed IS NULL" + run, "fix holds"},
+		"claim":       {claim, holds},
+		"stored time": {"n = UPDATE jobs SET changed = " + now + " WHERE changed IS NULL" + run, holds},
 		"token sent back": { // only the real value finds the row
 			"UPDATE jobs SET token = " + uuid + "; mine = SELECT token FROM jobs; n = SELECT count(*) FROM jobs WHERE token = $mine" + run,
-			"fix breaks",
+			"fix true",
 		},
 		"lease": {
 			"n = UPDATE jobs SET changed = " + now + " + INTERVAL '10' SECOND WHERE changed IS NULL OR changed < " + now + run,
@@ -95,9 +96,9 @@ func testVerdictsOn(ctx context.Context, t *testing.T, store, uuid, now, random 
 			s, err := Solver{}.Solve(ctx, parse(t, jobs(store, c.fix)))
 			got := fmt.Sprint(err)
 			if err == nil {
-				got = map[bool]string{true: "fix holds", false: "fix breaks"}[s.Variants[1].Win == ""]
-				if s.Variants[0].Win != "abab" || s.NotOnServer != nil {
-					t.Errorf("the bug falls to %q; %v", s.Variants[0].Win, s.NotOnServer)
+				got = strings.Join(wins(s), ", ") + "."
+				if !strings.Contains(got, "bug false abab") || s.NotOnServer != nil {
+					t.Errorf("got %s; %v", got, s.NotOnServer)
 				}
 			}
 			if !strings.Contains(got, c.want) {
