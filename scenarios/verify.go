@@ -143,7 +143,8 @@ func verifyPuzzle(ctx context.Context, t *testing.T, sc *script.Scenario) {
 		}
 	}}
 	solution, err := solver.Verdicts(ctx, sc)
-	if _, refused := errors.AsType[script.Errors](err); refused { // "lockstep verify" passes a file if either search does
+	// The two searches can meet different limits, and "lockstep verify" passes a file if either gets through.
+	if _, refused := errors.AsType[script.Errors](err); refused && !errors.Is(err, schedule.ErrUnsure) {
 		solution, err = solver.Solve(ctx, sc)
 	}
 	if err != nil {

@@ -42,7 +42,7 @@ func (a *App) judgePuzzle(ctx context.Context, sc *script.Scenario) (_ *schedule
 	solver, lib := a.solver(), library.New(sc)
 	lib.PuzzleCache = solver.Cache
 	solution, refused := lib.Solve(ctx, solver.Progress)
-	if refused == nil || ctx.Err() != nil || errors.Is(refused, realdb.ErrServer) {
+	if refused == nil || ctx.Err() != nil || errors.Is(refused, realdb.ErrServer) || errors.Is(refused, schedule.ErrUnsure) {
 		return solution, nil, refused
 	}
 	solution, err := solver.Verdicts(ctx, sc)

@@ -50,5 +50,8 @@ func cannotRun(ctx context.Context, sc *script.Scenario, b *Board, err error) er
 		store, _ := sc.SQLStoreOf(b.Variant, b.params) // the board has run
 		return append(script.Errors{{File: sc.File, Pos: pos, Msg: runner.ServerOffer(store)}}, errs...)
 	}
+	if b.tape != nil && !errors.Is(err, errTooLarge) && !errors.Is(err, errTooLong) {
+		return unsureError{errs}
+	}
 	return errs
 }

@@ -2,6 +2,7 @@ package schedule
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -60,7 +61,6 @@ func (s *sightings) observer(b *Board) func(*trace.Trace) {
 
 // judge searches a board with the usual moves. If they find no win, it tries the extra ones, and then random times.
 // A quick search begins with the extra moves.
-// With an error, it still returns its sightings.
 func (s solving) judge(ctx context.Context, v SolvedVariant) (found verdict, err error) {
 	var last *search
 	if !s.quick {
@@ -83,12 +83,24 @@ func (s solving) judge(ctx context.Context, v SolvedVariant) (found verdict, err
 	default:
 		found.win = last.win.moves
 	}
+	if s.broken != nil && (found.broken || v.BreaksAsWritten) {
+		s.broken[v.Variant] = true
+	}
 	return found, err
 }
 
+// ErrUnsure is wrapped by the refusal of a variant that could wrongly seem to hold. On a real server, the reason can
+// depend on chance, so a caller must not search the file again in the hope of a verdict.
+var ErrUnsure = errors.New("the variant could wrongly seem to hold")
+
+// unsureError is a refusal that wraps [ErrUnsure].
+type unsureError struct{ error }
+
+func (e unsureError) Unwrap() []error { return []error{e.error, ErrUnsure} }
+
 // refuse returns a refusal at a variant. The first two operands of its format are that variant and the goal.
 func (s solving) refuse(v SolvedVariant, format string, args ...any) error {
-	return refusal(s.sc, s.sc.Variant(v.Variant).Name.Pos, format, append([]any{v.Variant, v.goal()}, args...)...)
+	return unsureError{refusal(s.sc, s.sc.Variant(v.Variant).Name.Pos, format, append([]any{v.Variant, v.goal()}, args...)...)}
 }
 
 // checkNoWin refuses a board without a win if it would wrongly seem to hold.
@@ -105,7 +117,7 @@ func (s solving) checkNoWin(ctx context.Context, v SolvedVariant, longest time.D
 		return s.refuse(v, "the lock of variant %s lets go by itself after a pause inside one of its pings, which no move causes, so "+
 			`%s could wrongly seem to hold: write "puzzle moves: slow", and try pauses with lockstep break`)
 	}
-	if err := s.checkClock(v, seen); err != nil {
+	if err := s.checkClock(ctx, v, seen); err != nil {
 		return err
 	}
 	file, err := v.tryTimes(ctx, 1, longest, seen.observer(v.Board))
@@ -121,16 +133,31 @@ func (s solving) checkNoWin(ctx context.Context, v SolvedVariant, longest time.D
 			"at once, so no order shows whether %s and %s deadlock. Lock one row in each statement, or give both the same ORDER BY on a key",
 			pair[0].Text, pair[1].Text)
 	}
-	return s.checkClock(v, seen)
+	return nil
 }
 
 // checkClock refuses a board without a win that depends on a real server's clock, which no move advances.
-func (s solving) checkClock(v SolvedVariant, seen *sightings) error {
-	if seen.needsRealTime.ID() == "" {
+func (s solving) checkClock(ctx context.Context, v SolvedVariant, seen *sightings) error {
+	if seen.needsRealTime.ID() != "" {
+		return s.refuse(v, "variant %s could wrongly seem to keep %s, because it compares times or sets a timer: %v",
+			seen.needsRealTime.Args()[0])
+	}
+	if v.tape == nil {
 		return nil
 	}
-	return s.refuse(v, "variant %s could wrongly seem to keep %s, because it compares times or sets a timer: %v",
-		seen.needsRealTime.Args()[0])
+	slower := s.newSearch(v.with(extraMoves))
+	if slower.tape = v.tape.InOtherSeconds(); slower.tape == nil {
+		return nil
+	}
+	slower.verdictOnly, slower.observe = true, seen.observer(v.Board)
+	if err := slower.run(ctx); err != nil {
+		return cannotRun(ctx, s.sc, v.Board, err)
+	}
+	if slower.win != nil {
+		return s.refuse(v, "variant %s keeps %s only while NOW() stays within one second. If its statements come a second apart, "+
+			"the moves %q break it", slower.win.moves)
+	}
+	return nil
 }
 
 var nextMoves = map[string]string{

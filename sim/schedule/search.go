@@ -120,9 +120,6 @@ func (s *search) run(ctx context.Context) error {
 		}
 		from := s.nextBatch()
 		all, err := s.expand(ctx, from)
-		if err != nil {
-			return err
-		}
 		waiting := len(s.open)
 		for i, successors := range all {
 			var next []edge
@@ -130,6 +127,9 @@ func (s *search) run(ctx context.Context) error {
 				next = append(next, s.add(n))
 			}
 			s.next[from[i]] = next
+		}
+		if err != nil { // only now, so that the observer has seen all runs that have succeeded
+			return err
 		}
 		if s.deep { // it goes on with the first move of the first node, so that a win has few needless waits
 			slices.Reverse(s.open[waiting:])
@@ -196,7 +196,7 @@ func (s *search) successors(ctx context.Context, from *node) ([]*node, error) {
 			nodes[i], err = s.node(q, from.now)
 		}
 		if err != nil {
-			return nil, err
+			return nodes[:i], err
 		}
 	}
 	return nodes, nil

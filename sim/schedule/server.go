@@ -1,10 +1,10 @@
 package schedule
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -27,19 +27,30 @@ func (s solving) onEitherDatabase(ctx context.Context) (*Solution, error) {
 		return s.solve(ctx)
 	}
 	onServer := s
-	onServer.tape = realdb.NewTape(server)
+	onServer.tape, onServer.broken = realdb.NewTape(server), map[string]bool{}
 	solution, refused := onServer.solve(ctx)
 	if refused == nil {
 		solution.Server = textServer.With(server.Product())
 		solution.LeftOut = i18n.Join(i18n.New(" ", ""), solution.Server, solution.LeftOut)
 		return solution, nil
 	}
-	if ctx.Err() != nil || errors.Is(refused, realdb.ErrServer) {
+	if isFatal(ctx, refused) {
 		return nil, refused
 	}
 	solution, err := s.solve(ctx)
-	if err != nil || slices.ContainsFunc(solution.Variants, func(v SolvedVariant) bool { return onServer.contradicts(ctx, v) }) {
-		return nil, refused
+	if err != nil {
+		return nil, cmp.Or(context.Cause(ctx), refused)
+	}
+	for _, v := range solution.Variants {
+		if v.Win != "" {
+			continue
+		}
+		if err := onServer.attack(ctx, v.Board); isFatal(ctx, err) {
+			return nil, err
+		}
+		if onServer.broken[v.Variant] {
+			return nil, refused
+		}
 	}
 	if mistakes, ok := errors.AsType[script.Errors](refused); ok {
 		refused = mistakes[0]
@@ -48,17 +59,17 @@ func (s solving) onEitherDatabase(ctx context.Context) (*Solution, error) {
 	return solution, nil
 }
 
-// contradicts reports whether the server breaks a variant that holds on the built-in database, as far as it can run it.
-// A server that has failed counts as one that does.
-func (s solving) contradicts(ctx context.Context, builtIn SolvedVariant) bool {
-	if builtIn.Win != "" {
-		return false
-	}
-	v, _, err := s.asWritten(ctx, builtIn.with(""))
-	var found verdict
+// isFatal reports whether an error is one of the context or of the server, and not of the file.
+func isFatal(ctx context.Context, err error) bool {
+	return err != nil && (ctx.Err() != nil || errors.Is(err, realdb.ErrServer))
+}
+
+// attack looks for a win on the server, as far as that can run a board, and notes it in s.broken.
+func (s solving) attack(ctx context.Context, b *Board) error {
+	v, _, err := s.asWritten(ctx, b.with(""))
 	if err == nil {
 		s.quick = true
-		found, err = s.judge(ctx, v)
+		_, err = s.judge(ctx, v)
 	}
-	return v.BreaksAsWritten || found.broken || ctx.Err() != nil || errors.Is(err, realdb.ErrServer)
+	return err
 }

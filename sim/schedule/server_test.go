@@ -59,14 +59,25 @@ func TestOnServer_postgres(t *testing.T) {
 	})
 }
 
-func TestOnServer_mySQL(t *testing.T) {
-	ctx, _ := connect(t, realserver.MySQL(t).URL())
-	testVerdictsOn(ctx, t, "mysql", "UUID()", "NOW(6)", "RAND()")
-}
+func TestOnServer_mySQL(t *testing.T) { testOnMySQL(t, realserver.MySQL(t).URL()) }
 
-func TestOnServer_mariaDB(t *testing.T) {
-	ctx, _ := connect(t, realserver.MariaDB(t).URL())
+func TestOnServer_mariaDB(t *testing.T) { testOnMySQL(t, realserver.MariaDB(t).URL()) }
+
+func testOnMySQL(t *testing.T, url string) {
+	ctx, _ := connect(t, url)
 	testVerdictsOn(ctx, t, "mysql", "UUID()", "NOW(6)", "RAND()")
+	t.Run("one second", func(t *testing.T) {
+		_, err := Solver{}.Solve(ctx, parse(t, jobs("mysql", "n = UPDATE jobs SET changed = NOW(); if n = 1 INSERT INTO runs VALUES (1)")))
+		if !errors.Is(err, ErrUnsure) || !strings.Contains(err.Error(), "only while NOW() stays within one second") {
+			t.Errorf("got %v", err)
+		}
+	})
+	t.Run("locked table", func(t *testing.T) {
+		s, err := Solver{}.Solve(ctx, parse(t, jobs("mysql", "LOCK TABLES jobs WRITE, runs WRITE; "+claim+"; UNLOCK TABLES")))
+		if err != nil || s.Variants[1].Win != "" {
+			t.Error(s, err)
+		}
+	})
 }
 
 // testVerdictsOn takes the server's functions for a UUID, the time and a random number.
@@ -131,10 +142,9 @@ puzzle moves: order
 		t.Errorf("%q, on %q: %s", wins(s), s.Server.En, why)
 	}
 
-	// What holds on the built-in database does not count against a win on the server.
-	onServer := solving{sc: parse(t, text), tape: realdb.NewTape(realdb.From(ctx))}
-	if !onServer.contradicts(ctx, SolvedVariant{Board: s.Variants[0].Board}) {
-		t.Error("the server's win is ignored")
+	onServer := solving{sc: parse(t, text), tape: realdb.NewTape(realdb.From(ctx)), broken: map[string]bool{}}
+	if err := onServer.attack(ctx, s.Variants[0].Board); err != nil || !onServer.broken["bug"] {
+		t.Errorf("the server's win is ignored: %v", err)
 	}
 }
 

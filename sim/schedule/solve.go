@@ -66,6 +66,8 @@ type solving struct {
 	sc    *script.Scenario
 	quick bool         // see [Solver.Verdicts]
 	tape  *realdb.Tape // nil for the built-in database
+	// broken, unless nil, collects the variants that a run has broken, also if their search has failed.
+	broken map[string]bool
 }
 
 func (s solving) solve(ctx context.Context) (*Solution, error) {

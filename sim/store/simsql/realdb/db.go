@@ -50,6 +50,8 @@ type DB struct {
 	tables  []table                  // nil after a statement that may have changed them
 	answers map[string]simsql.Answer // the observer's last ones, by query
 	version int64                    // counts the statements that may have committed
+	// anyStatementShows means that a statement within a transaction can change what others see, as one on MyISAM does.
+	anyStatementShows bool
 
 	guarded bool // it has guardLock
 	unsure  []trace.Fact
@@ -201,6 +203,11 @@ func (db *DB) Rows() (out []simsql.Row, err error) {
 		}
 	}
 	return out, db.failure
+}
+
+// table returns the table of a row that [DB.Rows] has just returned.
+func (db *DB) table(name string) table {
+	return db.tables[slices.IndexFunc(db.tables, func(t table) bool { return t.name == name })]
 }
 
 func (db *DB) listTables() {

@@ -23,7 +23,8 @@ type entry struct {
 	text    string
 }
 
-// class decides with which entries of other sessions an entry commutes. Unless a file is simple, all are of the last.
+// class decides with which entries of other sessions an entry commutes. Unless a file is simple, every entry has
+// the class other.
 type class int
 
 const (
@@ -57,7 +58,8 @@ func (h history) after(f *frame, before *view, t traits) history {
 	case in.kind == closeSession:
 		h = append(h, entry{in.number, other, "closed"})
 	case len(f.outputs) > 0 || !reflect.DeepEqual(f.view.sessions, before.sessions):
-		// Most of PostgreSQL's searches for a deadlock find none, and change nothing.
+		// Most of PostgreSQL's searches for a deadlock find none, and change nothing. A timer belongs to no session,
+		// but any will do, because its class keeps it in its place.
 		h = append(h, entry{0, other, fmt.Sprint("timer ", in.number)})
 	}
 	for _, out := range f.outputs {
@@ -84,7 +86,7 @@ func statementEntry(f *frame, before *view, t traits) entry {
 	outline, open := sqltext.Outline(in.statement.Text), before.session(in.number).state.State != ""
 	switch {
 	case !t.simple:
-	case !open && succeeded && simpleBegin.MatchString(outline) && t.beginFixesTime:
+	case !open && succeeded && simpleBegin.MatchString(outline) && t.volatile && t.onPostgres:
 		e.class = timedBegin
 	case !open && succeeded && simpleBegin.MatchString(outline):
 		e.class = begin

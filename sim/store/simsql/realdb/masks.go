@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
@@ -42,8 +43,8 @@ type masks struct {
 var (
 	dollarQuotes = regexp.MustCompile(`\$(?:[A-Za-z_]\w*)?\$`)
 	chance       = regexp.MustCompile(`\b(RAND|RANDOM\w*) \(|\bTABLESAMPLE\b`)
-	// timeValue captures the date, and the fraction of a second without its last zeros.
-	timeValue = regexp.MustCompile(`^(\d{4}-\d\d-\d\d) \d\d:\d\d:\d\d(?:\.(\d*?)0*)?(?:[-+][\d:]+)?$`)
+	// timeValue captures the date, the hour with the minute, and the seconds without the last zeros of their fraction.
+	timeValue = regexp.MustCompile(`^(\d{4}-\d\d-\d\d) (\d\d:\d\d)(:\d\d(?:\.\d*[1-9])?)\.?0*(?:[-+][\d:]+)?$`)
 	uuidValue = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
 )
 
@@ -72,7 +73,7 @@ func (m masks) hideValue(v driver.Value) driver.Value {
 	if !m.needed || !isText {
 		return v
 	}
-	if t := timeValue.FindStringSubmatch(text); t != nil && !(strings.Contains(m.text, t[1]) && m.spellsFraction(t[2])) {
+	if t := timeValue.FindStringSubmatch(text); t != nil && !m.spells(t[1], t[2], t[3]) {
 		return masked{isTime: true}
 	}
 	if uuidValue.MatchString(text) && !strings.Contains(m.text, text) {
@@ -81,8 +82,10 @@ func (m masks) hideValue(v driver.Value) driver.Value {
 	return v
 }
 
-func (m masks) spellsFraction(digits string) bool {
-	return digits == "" || strings.Contains(m.text, "."+digits)
+// spells reports whether the file has a date, and the time of day unless that is midnight.
+func (m masks) spells(date, minute, seconds string) bool {
+	timeOfDay := minute + strings.TrimSuffix(seconds, ":00")
+	return strings.Contains(m.text, date) && (timeOfDay == "00:00" || strings.Contains(m.text, timeOfDay))
 }
 
 func (m masks) hideRow(row []driver.Value) []driver.Value { return slicex.Map(row, m.hideValue) }
@@ -128,12 +131,12 @@ func (m masks) restore(st simsql.Statement) simsql.Statement {
 // aboutLastStatement matches a statement whose answer a SET before it would change.
 var aboutLastStatement = regexp.MustCompile(`\b(ROW_COUNT|FOUND_ROWS) \(|^SHOW (WARNINGS|ERRORS)\b`)
 
-// pinClock sets MySQL's NOW() on a connection, before a statement with some outline. It gives all runs the same second,
-// and each input a later microsecond. Otherwise a second could end within one run only, and an UPDATE would change a
-// row that it leaves alone in another run.
+// pinClock sets MySQL's NOW() on a connection, before a statement with some outline. All runs begin at the same time, and
+// each input moves the clock by the tape's tick. Otherwise a second could end within one run only.
 func (r *recorder) pinClock(l *link, outline string) {
 	if r.masks.needed && r.db.dialect.store == "mysql" && !aboutLastStatement.MatchString(outline) {
-		r.db.run(l, fmt.Sprintf("SET timestamp = %d.%06d", r.db.server.connected.Unix(), r.applied))
+		now := r.db.server.connected.Truncate(time.Second).Add(time.Duration(r.applied) * r.tick)
+		r.db.run(l, fmt.Sprintf("SET timestamp = %d.%06d", now.Unix(), now.Nanosecond()/int(time.Microsecond)))
 	}
 }
 

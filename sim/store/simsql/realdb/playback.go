@@ -45,7 +45,7 @@ func (t *Tape) play(ctx context.Context, cfg Config) (simsql.Database, error) {
 }
 
 func (p *playback) recordStart() (tr *track, err error) {
-	if p.recorder, err = p.tape.server.newRecorder(p.ctx, p.cfg); err != nil {
+	if p.recorder, err = p.tape.newRecorder(p.ctx, p.cfg); err != nil {
 		return nil, err
 	}
 	start, err := p.recorder.start()
@@ -79,10 +79,10 @@ func (p *playback) take(in input) {
 // record asks the server about a new input, and adds its frame to the tape.
 func (p *playback) record(in input) (f *frame, err error) {
 	if p.recorder == nil {
-		if p.recorder, err = p.tape.server.newRecorder(p.ctx, p.cfg); err != nil {
+		if p.recorder, err = p.tape.newRecorder(p.ctx, p.cfg); err != nil {
 			return nil, err
 		}
-		p.recorder.traits = p.track.traits
+		p.recorder.setTraits(p.track.traits)
 	}
 	if f, err = p.recorder.record(p.played, in); err != nil {
 		return nil, err

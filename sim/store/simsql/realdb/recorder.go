@@ -23,6 +23,7 @@ type recorder struct {
 	file   File
 	traits traits
 	masks  masks
+	tick   time.Duration // see [Tape]
 
 	applied  int        // how many of the run's frames the database has gone through, with the start
 	sessions []*session // by number
@@ -36,7 +37,8 @@ type recorder struct {
 }
 
 // newRecorder returns a recorder whose database has the tables and rows of cfg.File. The caller has to close it.
-func (s *Server) newRecorder(ctx context.Context, cfg Config) (*recorder, error) {
+func (t *Tape) newRecorder(ctx context.Context, cfg Config) (*recorder, error) {
+	s := t.server
 	if err := refuseChance(cfg.File); err != nil {
 		return nil, err
 	}
@@ -45,7 +47,7 @@ func (s *Server) newRecorder(ctx context.Context, cfg Config) (*recorder, error)
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	r := &recorder{file: cfg.File, masks: newMasks(cfg.File), applied: 1}
+	r := &recorder{file: cfg.File, masks: newMasks(cfg.File), tick: t.tick, applied: 1}
 	var err error
 	r.db, err = s.Open(ctx, Config{
 		Isolation: cfg.Isolation, After: r.startTimer, Unsure: r.doubt,
@@ -89,10 +91,12 @@ func (r *recorder) close() {
 
 // start returns the first frame of a new track, and finds the track's traits.
 func (r *recorder) start() (*frame, error) {
-	r.traits = traits{simple: r.db.isSimple(r.file), beginFixesTime: r.masks.needed && r.db.dialect == &postgres}
+	r.setTraits(traits{simple: r.db.isSimple(r.file), volatile: r.masks.needed, onPostgres: r.db.dialect == &postgres})
 	r.looking = true
 	return r.newFrame(input{})
 }
+
+func (r *recorder) setTraits(t traits) { r.traits, r.db.anyStatementShows = t, !t.simple }
 
 // record returns the frame of an input that follows the frames which a run has played.
 func (r *recorder) record(played []*frame, in input) (*frame, error) {
@@ -114,18 +118,16 @@ func (r *recorder) catchUp(played []*frame) error {
 	if r.applied == len(played) && r.data != nil {
 		return nil
 	}
-	// While a client has locked a whole table, its rows are those of the last look. No simple file can lock one.
-	r.looking = !r.traits.simple
-	r.look()
+	r.looking = false
 	for _, f := range played[r.applied:] {
 		r.apply(f.input)
-		r.look()
 		if first, now := outputsText(f.outputs), outputsText(r.outputs); first != now {
 			return cmp.Or(r.db.failure, unrepeated(f.input))
 		}
 	}
 	last := played[len(played)-1]
 	r.data, r.version = last.view.data, r.db.version
+	r.db.answers = maps.Clone(r.data.observed)
 	if rows := r.rows(); !slices.EqualFunc(rows, r.data.rows, sameRow) {
 		return cmp.Or(r.db.failure, differentRows(rows, r.data.rows))
 	}
@@ -196,8 +198,8 @@ func (r *recorder) send(number int, st simsql.Statement) {
 		}
 		r.sessions = append(r.sessions, opened.(*session))
 	}
-	if comparesTimeArgument(st) {
-		r.db.note(trace.NewFact("unsure-clock", r.db.dialect.store))
+	if dependsOnTimeArgument(st) {
+		r.doubtClock()
 	}
 	s := r.sessions[number]
 	r.pinClock(s.link, sqltext.Outline(st.Text))
@@ -242,11 +244,13 @@ func (r *recorder) startTimer(d time.Duration, do func()) (cancel func()) {
 	return func() { r.outputs = append(r.outputs, output{kind: stopTimer, number: number}) }
 }
 
+func (r *recorder) doubtClock() { r.db.note(trace.NewFact("unsure-clock", r.db.dialect.store)) }
+
 func (r *recorder) doubt(why trace.Fact) {
 	switch why.ID() {
-	case "unsure-function": // its values are masked, or else they fail to repeat
+	case "unsure-function": // its values are masked, or fail to repeat, or [dependsOnTime] finds them
 	case "unsure-timer": // the tape would repeat an accident
-		r.db.ok(&simsql.Refusal{Why: why.String() + ": make the file's timeouts longer"})
+		r.db.ok(&simsql.Refusal{Why: why.String() + ": try again on a less busy machine, or with longer timeouts"})
 	default:
 		r.outputs = append(r.outputs, output{kind: noteDoubt, doubt: why})
 	}
@@ -261,6 +265,10 @@ func (r *recorder) look() *view {
 		r.data, r.version = &data{rows: r.rows(), answers: map[string]simsql.Answer{}}, r.db.version
 		for _, rule := range r.file.Rules {
 			r.data.answers[keyOf(rule)] = r.db.Query(rule)
+		}
+		r.data.observed = maps.Clone(r.db.answers)
+		if r.masks.needed && dependsOnTime(r.file, r.stampedColumns()) {
+			r.doubtClock()
 		}
 	}
 	for _, query := range r.queries {
@@ -282,7 +290,7 @@ func (r *recorder) repeat(query simsql.Statement) {
 	if _, known := r.data.answers[key]; known {
 		return
 	}
-	r.data = &data{r.data.rows, maps.Clone(r.data.answers)} // earlier views have the old one
+	r.data = &data{r.data.rows, maps.Clone(r.data.answers), r.data.observed} // earlier views have the old one
 	query = r.masks.restore(query)
 	query.Text = withoutLockingClause(query.Text)
 	r.data.answers[key] = r.masks.hide(r.db.Query(query))
@@ -291,25 +299,29 @@ func (r *recorder) repeat(query simsql.Statement) {
 // rows returns the committed rows with their masks, in an order that does not depend on the masked values.
 func (r *recorder) rows() []simsql.Row {
 	rows, err := r.db.Rows()
+	if state(err) != "" { // MySQL's views are read too
+		err = rejected(err)
+	}
 	if !r.db.ok(err) {
 		return nil
 	}
-	var stamped []string // the columns that have the time of a run
 	for i, row := range rows {
-		t := r.db.tables[slices.IndexFunc(r.db.tables, func(t table) bool { return t.name == row.Table })]
-		row.Key, row.Values = r.masks.hideRow(row.Key), r.masks.hideRow(row.Values)
-		row.Columns = slicex.Map(t.values, unquoted)
-		columns := slices.Concat(t.key, t.values)
-		for j, value := range slices.Concat(row.Key, row.Values) {
-			if isMaskedTime(value) && j < len(columns) {
-				stamped = append(stamped, unquoted(columns[j]))
-			}
-		}
-		rows[i] = row
-	}
-	if comparesColumns(r.file, stamped) {
-		r.db.note(trace.NewFact("unsure-clock", r.db.dialect.store))
+		rows[i].Key, rows[i].Values = r.masks.hideRow(row.Key), r.masks.hideRow(row.Values)
+		rows[i].Columns = slicex.Map(r.db.table(row.Table).values, unquoted)
 	}
 	slices.SortStableFunc(rows, func(a, b simsql.Row) int { return strings.Compare(rowText(a), rowText(b)) })
 	return rows
+}
+
+// stampedColumns returns the columns in which r.data has a time of the run.
+func (r *recorder) stampedColumns() (stamped []string) {
+	for _, row := range r.data.rows {
+		t, values := r.db.table(row.Table), slices.Concat(row.Key, row.Values)
+		for i, column := range slices.Concat(t.key, t.values) {
+			if i < len(values) && isMaskedTime(values[i]) {
+				stamped = append(stamped, unquoted(column))
+			}
+		}
+	}
+	return slicex.Unique(stamped)
 }

@@ -156,7 +156,8 @@ func (s *session) finish() {
 	}
 	db.file.define(r.statement.Text) // even a failed CREATE INDEX CONCURRENTLY leaves its index behind
 	s.follow(outline, a.Err)
-	if !s.open || controls(outline) || s.configured { // a procedure or a setting can end a transaction unnoticed
+	// A procedure or a setting can end a transaction unnoticed.
+	if !s.open || controls(outline) || s.configured || db.anyStatementShows {
 		db.advance(committed)
 	}
 	if controls(outline) {
@@ -195,7 +196,7 @@ func (s *session) follow(outline string, err error) {
 		s.open, s.aborted = pg.TxStatus() != 'I', pg.TxStatus() == 'E'
 	case err == nil && sqltext.Begins.MatchString(outline):
 		s.open = true
-	case sqltext.Ends.MatchString(outline), isMySQL(err, mysqlDeadlock):
+	case sqltext.Ends.MatchString(outline), isMySQL(err, mysqlDeadlock, mariaDBConflict):
 		s.open = false
 	case commitsImplicitly.MatchString(outline) && !temporary.MatchString(outline):
 		s.open = false

@@ -15,8 +15,8 @@ type traits struct {
 	// and harmless functions. A query without a locking clause then neither waits, nor sees or changes anything that is
 	// uncommitted. Whatever is not listed only makes a search slower.
 	simple bool
-	// beginFixesTime means that the file reads the clock on PostgreSQL, where now() is the time of BEGIN.
-	beginFixesTime bool
+	// volatile means that the file calls a function such as now(). On PostgreSQL, that is the time of BEGIN.
+	volatile, onPostgres bool
 }
 
 const simpleLevel = `ISOLATION LEVEL (READ COMMITTED|REPEATABLE READ)`
@@ -106,6 +106,8 @@ func isSimpleStep(statement string, tables []table) bool {
 		name, isCall := identifier(t), i+1 < len(tokens) && tokens[i+1].Is("(")
 		switch {
 		case t.Kind == sqltext.Block && executable.MatchString(t.Text):
+			return false
+		case t.Kind == sqltext.Quoted && slices.Contains(effectFunctions, name) && isCall: // an outline would hide it
 			return false
 		case name == "", slices.Contains(listed, name):
 		case isCall, !slices.Contains(names, name):

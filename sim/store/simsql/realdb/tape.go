@@ -19,12 +19,29 @@ import (
 // Read this file, playback.go and recorder.go for the tape, and history.go and simple.go for which histories are equal.
 type Tape struct {
 	server *Server
-	mu     sync.Mutex // guards tracks, and the maps of each track and its points
+	tick   time.Duration // how far MySQL's clock moves with each input
+	mu     sync.Mutex    // guards tracks, and the maps of each track and its points
 	tracks map[string]*track
 }
 
 // NewTape returns an empty tape for a server.
-func NewTape(s *Server) *Tape { return &Tape{server: s, tracks: map[string]*track{}} }
+func NewTape(s *Server) *Tape {
+	return &Tape{server: s, tick: time.Microsecond, tracks: map[string]*track{}}
+}
+
+// InOtherSeconds returns an empty tape on which each statement comes a second after the one before, or nil if that can
+// make no difference to the runs of t. On t itself, all of MySQL's statements fall within one second, so two of its
+// usual times are equal: an UPDATE of one changes no row, and a unique key on one refuses a second row.
+func (t *Tape) InOtherSeconds() *Tape {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, tr := range t.tracks {
+		if tr.volatile && !tr.onPostgres {
+			return &Tape{server: t.server, tick: time.Second, tracks: map[string]*track{}}
+		}
+	}
+	return nil
+}
 
 // Server returns the server that the tape records.
 func (t *Tape) Server() *Server { return t.server }
@@ -114,6 +131,8 @@ type view struct {
 type data struct {
 	rows    []simsql.Row
 	answers map[string]simsql.Answer // to the rules and to the clients' queries so far, by [keyOf]
+	// observed has the observer's last answers, which stand in for a table that a client has locked against reads.
+	observed map[string]simsql.Answer
 }
 
 // sessionView is a session's state, with numbers in place of the sessions that it waits for.

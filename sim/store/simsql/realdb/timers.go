@@ -27,6 +27,9 @@ const deadlockTimeout, innodbLockWait = time.Second, 50 * time.Second
 // MySQL's numbers of errors.
 const mysqlTimeout, mysqlDeadlock = 1205, 1213
 
+// mariaDBConflict is the error of innodb_snapshot_isolation. Like a deadlock, it rolls the whole transaction back.
+const mariaDBConflict = 1020
+
 var (
 	errDeadlock        = &pgconn.PgError{Severity: "ERROR", Code: "40P01", Message: "deadlock detected"}
 	errPostgresTimeout = &pgconn.PgError{Severity: "ERROR", Code: "55P03", Message: "canceling statement due to lock timeout"}

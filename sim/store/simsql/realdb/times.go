@@ -9,15 +9,16 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 )
 
-// The times that a run stores lie milliseconds apart, however much virtual time has passed between them. So a statement
-// that compares them is as doubtful as one that compares with now(). This file finds those statements.
+// The times that a run stores lie milliseconds apart, however much virtual time has passed between them. So a result
+// that depends on the distance between them is as doubtful as a comparison with now(). This file finds the statements
+// that may have such a result. It writes now() in place of each such time, and then looks at what is done with now().
 
-// comparesTimeArgument reports whether a statement compares a time that its client has read.
-func comparesTimeArgument(st simsql.Statement) bool {
+// dependsOnTimeArgument reports whether a statement does more than store a time that its client has read.
+func dependsOnTimeArgument(st simsql.Statement) bool {
 	if !slices.ContainsFunc(st.Args, isMaskedTime) {
 		return false
 	}
-	return sqltext.ComparesClock(sqltext.Replace(st.Text, false, func(n int) string {
+	return dependsOnClock(sqltext.Replace(st.Text, false, func(n int) string {
 		if isMaskedTime(st.Args[n]) {
 			return "now()"
 		}
@@ -25,25 +26,45 @@ func comparesTimeArgument(st simsql.Statement) bool {
 	}))
 }
 
-var definesTable = regexp.MustCompile(`^(CREATE|ALTER) (\w+ )?(TABLE|INDEX)\b`)
-
-// comparesColumns reports whether a statement of a file compares one of some columns, or computes a result from it.
-func comparesColumns(f File, columns []string) bool {
-	if len(columns) == 0 {
-		return false
+// dependsOnTime reports whether a statement of a file does more than store the time, or than return, sort by or test
+// for NULL one of the stamped columns, which have times of the run.
+func dependsOnTime(f File, stamped []string) bool {
+	var statements [][]sqltext.Token
+	for _, st := range f.all() {
+		statements = append(statements, sqltext.Tokens(withBodies(st.Text)))
 	}
-	return slices.ContainsFunc(f.all(), func(st simsql.Statement) bool {
-		return !definesTable.MatchString(sqltext.Outline(st.Text)) && sqltext.ComparesClock(asClock(withBodies(st.Text), columns))
+	stamped = withAliases(stamped, slices.Concat(statements...))
+	return slices.ContainsFunc(statements, func(tokens []sqltext.Token) bool {
+		text := asClock(tokens, stamped)
+		if outline := sqltext.Outline(text); definesTable.MatchString(outline) {
+			return definitionUsesClock(outline)
+		}
+		return dependsOnClock(text)
 	})
 }
 
-// asClock returns a statement with now() in place of each use of some columns that depends on the length of time.
-func asClock(statement string, columns []string) string {
+// withAliases returns some columns in capitals, with the names that AS gives them.
+func withAliases(columns []string, tokens []sqltext.Token) (names []string) {
+	for _, c := range columns {
+		names = append(names, strings.ToUpper(c))
+	}
+	for known := 0; known < len(names); {
+		known = len(names)
+		for i := 2; i < len(tokens); i++ {
+			alias := identifier(tokens[i])
+			if alias != "" && tokens[i-1].Is("AS") && slices.Contains(names, identifier(tokens[i-2])) && !slices.Contains(names, alias) {
+				names = append(names, alias)
+			}
+		}
+	}
+	return names
+}
+
+// asClock returns a statement with now() in place of each use of some columns that can depend on elapsed time.
+func asClock(tokens []sqltext.Token, columns []string) string {
 	var words []string
-	tokens := sqltext.Tokens(statement)
 	for i, t := range tokens {
-		isColumn := slices.ContainsFunc(columns, func(c string) bool { return strings.EqualFold(c, identifier(t)) })
-		if isColumn && !ignoresLength(tokens, i) {
+		if slices.Contains(columns, identifier(t)) && !ignoresElapsedTime(tokens, i) {
 			t.Text = "now()"
 		}
 		words = append(words, t.Text)
@@ -53,13 +74,13 @@ func asClock(statement string, columns []string) string {
 
 // The words around a column that is only returned or sorted by, and those before one that is assigned to.
 var (
-	beforeListItem = strings.Fields("SELECT BY RETURNING ,")
+	beforeListItem = strings.Fields("SELECT AS BY RETURNING ,")
 	afterListItem  = strings.Fields("FROM AS ASC DESC NULLS LIMIT FOR ,")
 	beforeTarget   = strings.Fields("SET UPDATE ,")
 )
 
-// ignoresLength reports whether the column at an index is only tested for NULL, returned, sorted by or assigned to.
-func ignoresLength(tokens []sqltext.Token, i int) bool {
+// ignoresElapsedTime reports whether the column at an index is only tested for NULL, returned, sorted by or assigned to.
+func ignoresElapsedTime(tokens []sqltext.Token, i int) bool {
 	before, after := "", ","
 	if i+1 < len(tokens) {
 		after = strings.ToUpper(tokens[i+1].Text)
@@ -72,4 +93,61 @@ func ignoresLength(tokens []sqltext.Token, i int) bool {
 	}
 	return after == "IS" || slices.Contains(beforeListItem, before) && slices.Contains(afterListItem, after) ||
 		slices.Contains(beforeTarget, before) && after == "="
+}
+
+// Patterns for outlines.
+var (
+	definesTable = regexp.MustCompile(`^(CREATE|ALTER) (\w+ )?(TABLE|INDEX)\b`)
+	// timeCall matches a call that returns the present as a time or a date.
+	timeCall = regexp.MustCompile(`\b((NOW|SYSDATE|CURDATE|(CLOCK|STATEMENT|TRANSACTION)_TIMESTAMP) \( (\d )?\)|` +
+		`((CURRENT|UTC)_(DATE|TIMESTAMP)|LOCALTIMESTAMP)\b( \( (\d )?\))?)`)
+	// timeAsNumber matches the other ways to read the clock. Their results get no mask.
+	timeAsNumber = regexp.MustCompile(`\b(UNIX_TIMESTAMP|EPOCH|CURTIME|(CURRENT|UTC)_TIME|LOCALTIME|TIMEOFDAY|AGE \( \S+ \))( |$)`)
+)
+
+// clockWord stands for a [timeCall] among the words of an outline.
+const clockWord = "<clock>"
+
+// passesTime lists the words before a bracket that leaves a time within it a time.
+var passesTime = strings.Fields("VALUES VALUE , ( = AS IN FROM EXISTS COALESCE IFNULL GREATEST LEAST DATE_ADD DATE_SUB")
+
+// dependsOnClock reports whether a statement does more with the present than store it, perhaps moved by an interval.
+func dependsOnClock(statement string) bool {
+	outline := sqltext.Outline(statement)
+	if sqltext.ComparesClock(statement) || timeAsNumber.MatchString(outline) {
+		return true
+	}
+	words := append(strings.Fields("; ; "+timeCall.ReplaceAllString(outline, clockWord)), ";", ";")
+	var computes []bool // for each open bracket
+	for i := 2; i < len(words)-2; i++ {
+		switch words[i] {
+		case "(":
+			computes = append(computes, !slices.Contains(passesTime, words[i-1]) && words[i-2] != "INTO")
+		case ")":
+			computes = computes[:max(len(computes)-1, 0)]
+		case clockWord:
+			isOperand := words[i-1] == "-" || (words[i+1] == "-" || words[i+1] == "+") && words[i+2] != "INTERVAL"
+			if isOperand || slices.Contains(computes, true) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// definitionUsesClock reports whether a table's definition has the present in a CHECK or a generated column.
+func definitionUsesClock(outline string) bool {
+	words := strings.Fields(timeCall.ReplaceAllString(outline, clockWord))
+	depth := 0 // of the brackets of such an expression
+	for i, word := range words {
+		switch {
+		case word == "(" && (depth > 0 || words[i-1] == "CHECK" || words[i-1] == "AS"):
+			depth++
+		case word == ")" && depth > 0:
+			depth--
+		case word == clockWord && depth > 0:
+			return true
+		}
+	}
+	return timeAsNumber.MatchString(outline)
 }

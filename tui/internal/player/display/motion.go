@@ -11,7 +11,7 @@ import (
 
 var (
 	textMotionOn  = i18n.New("Time moves from stop to stop, in all lessons.", "已开启动画，对所有课生效。")
-	textMotionOff = i18n.New("Motion is off, in all lessons. Press A to turn it on again.", "已关闭动画，对所有课生效。按 A 重新开启。")
+	textMotionOff = i18n.New("Motion is off, in all lessons. Press O to turn it on again.", "已关闭动画，对所有课生效。按 O 重新开启。")
 )
 
 const (
