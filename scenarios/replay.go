@@ -152,6 +152,10 @@ func (r *Report) explain(failures []Failure, name string) []string {
 	if r.onServer {
 		lines[1] += " --database URL"
 	}
+	if r.Scenario.IsPuzzle() && r.isVerdict(shown) && !r.breaks(shown.Variant) {
+		lines = append(lines, `a variant's line is about one run, with the file's times: write "expect no-violation" there, `+
+			"and the puzzle's search will look for an order that breaks it")
+	}
 	if replacement := r.Scenario.Replacement(r.Scenario.Variant(shown.Variant)); replacement != "" {
 		lines = append(lines, replacement)
 	}
@@ -164,6 +168,11 @@ func (r *Report) explain(failures []Failure, name string) []string {
 		lines = append(lines, "and "+i18n.Plural(more, "more failure"))
 	}
 	return lines
+}
+
+// breaks reports whether a variant's run has broken an invariant.
+func (r *Report) breaks(variant string) bool {
+	return slices.ContainsFunc(r.Results, func(res *runner.Result) bool { return res.Variant == variant && len(res.Trace.Broken()) > 0 })
 }
 
 // mostSevere returns the first wrong verdict, or else the first failure.

@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/signal"
 	"syscall"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/lessons/engine/syllabus"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -50,11 +51,15 @@ func Execute(args []string, in io.Reader, out, errOut io.Writer) int {
 	return a.execute(args)
 }
 
+// signalEcho is how long further signals count as the first. The program "timeout" sends one to its child and one to
+// its process group, which would end lockstep before it has dropped its scratch databases.
+const signalEcho = 200 * time.Millisecond
+
 func (a *App) execute(args []string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	// The first signal asks the command to end; a second one ends the process.
-	context.AfterFunc(ctx, stop)
+	context.AfterFunc(ctx, func() { time.AfterFunc(signalEcho, stop) })
 	a.Args = args
 	root := a.root()
 	if err := refuseCredentials(root, args); err != nil {

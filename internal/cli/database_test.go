@@ -61,6 +61,19 @@ func TestDatabase_postgres(t *testing.T) {
 	scenarios.VerifyOn(t, "tickets.scn", url)
 }
 
+func TestVerify_saysThatAVerdictIsAboutOneRun(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "own.scn", "resource n=0\nvariant bug expect violation no-lost-update\nclient W[2] every 1s: read n; write n=1\n"+
+		"puzzle goal no-lost-update\npuzzle moves: order\n")
+	wantParts(t, commandLine("verify own.scn"), statusDiffers, "is about one run")
+}
+
+func TestRun_emptyLineInAClient(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "own.scn", "store postgres\nclient A:\n    BEGIN;\n\n    COMMIT\n")
+	wantParts(t, commandLine("run own.scn"), statusUsage, "5:1: an empty line ends a client")
+}
+
 // The player refuses this file for the name of its variant, which does not matter to a test.
 func TestVerify_passesWhatATestPasses(t *testing.T) {
 	t.Chdir(t.TempDir())

@@ -14,8 +14,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
 
-var textSolving = i18n.New("Searching the puzzle: %s, %d positions. Ctrl-C stops.",
-	"正在搜索谜题：%s，%d 个局面。按 Ctrl-C 停止。")
+var textSolving = i18n.New("Searching the puzzle: %s, %d of at most 5,000 positions. Ctrl-C stops.",
+	"正在搜索谜题：%s，已搜索 %d 个局面，上限 5000 个。按 Ctrl-C 停止。")
 
 // solvingLogGap is the time between two lines of a puzzle's progress where no line can be redrawn.
 const solvingLogGap = 5 * time.Second

@@ -32,9 +32,6 @@ func cannotRun(ctx context.Context, sc *script.Scenario, b *Board, err error) er
 		return err
 	}
 	advice := "its steps must run in any order"
-	if b.tape != nil {
-		advice += ", and give the same results each time"
-	}
 	switch {
 	case errors.Is(err, errTooLarge):
 		advice = `leave out steps that the race does not need, or choose fewer moves, such as "puzzle moves: order"`

@@ -146,7 +146,8 @@ func (s solving) checkClock(ctx context.Context, v SolvedVariant, seen *sighting
 		return nil
 	}
 	slower := s.newSearch(v.with(extraMoves))
-	if slower.tape = v.tape.InOtherSeconds(); slower.tape == nil {
+	slower.tape = v.tape.InOtherSeconds()
+	if slower.tape == nil {
 		return nil
 	}
 	slower.verdictOnly, slower.observe = true, seen.observer(v.Board)

@@ -77,6 +77,10 @@ func testOnMySQL(t *testing.T, url string) {
 		if err != nil || s.Variants[1].Win != "" {
 			t.Error(s, err)
 		}
+		_, err = Solver{}.Solve(ctx, parse(t, jobs("mysql", "LOCK TABLES runs WRITE; INSERT INTO runs VALUES (1), (1)")))
+		if err == nil || !strings.Contains(err.Error(), "end with UNLOCK TABLES") {
+			t.Errorf("without an unlock: %v", err)
+		}
 	})
 }
 
@@ -100,6 +104,9 @@ func testVerdictsOn(ctx context.Context, t *testing.T, store, uuid, now, random 
 			stamp + "SELECT count(*) FROM jobs a, jobs b WHERE a.changed > b.changed + INTERVAL '1' SECOND; " + claim, "compares times",
 		},
 		"read time compared": {stamp + "at = SELECT changed FROM jobs; SELECT 1 WHERE '2001-01-01' < $at; " + claim, "compares times"},
+		"wrong type":         {"n = SELECT count(*) FROM runs; if n = 1 INSERT INTO runs VALUES ('abc'); " + claim, "the database answers"},
+		"too few columns":    {"a, b = SELECT job FROM runs WHERE job = 7; " + claim, "nothing sets b"},
+		"placeholder":        {"SELECT 1 FROM jobs WHERE id IN (?); " + claim, "in place of ?"},
 		"random number":      {"SELECT 1 FROM jobs WHERE " + random + " < 0; " + claim, "gives another result each time"},
 		"unrepeatable":       {"UPDATE jobs SET token = md5(CONCAT(" + uuid + ")); " + claim, "do not always give the same result: the tables differ"},
 	} {

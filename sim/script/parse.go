@@ -168,7 +168,11 @@ func (p *parser) strayLine() {
 		p.fail(Pos{Line: p.n, Col: 1}, `a line that starts with white space goes on with a client whose line before ends in ";" or ":"`)
 		return
 	}
-	p.fail(Pos{Line: p.n, Col: 1}, `if this is a new step, end the one before it with ";"; if it continues a statement, indent it deeper`)
+	advice := `if this is a new step, end the one before it with ";"; if it continues a statement, indent it deeper`
+	if p.n > 1 && strings.TrimSpace(p.input[p.n-2]) == "" {
+		advice = "an empty line ends a client: remove the one above"
+	}
+	p.fail(Pos{Line: p.n, Col: 1}, "%s", advice)
 	for p.broken["client"] = true; p.n < len(p.input) && p.indented() && !p.beginsDirective(MaxLine); {
 		p.n++
 	}

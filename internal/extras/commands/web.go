@@ -2,6 +2,7 @@ package commands
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os/signal"
 	"syscall"
@@ -13,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
 	"github.com/lockstep-sim/lockstep/internal/web/server"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
 
 const webLong = `Open the lessons in the browser, where you can also change and break a run.
@@ -116,6 +118,9 @@ func reopener(file string) func(context.Context) (runpage.Source, error) {
 		if s.Lib != nil {
 			s.Lib.Prepare(ctx)
 			_, err = s.Lib.Solve(ctx, nil)
+		}
+		if errors.Is(err, realdb.ErrServer) { // lockstep gives up a server that has failed
+			err = fmt.Errorf("%w; once it is back, start lockstep web again", err)
 		}
 		return s.Source, err
 	}

@@ -74,6 +74,9 @@ func (x *Testbed) DumpSQL() string {
 func (x *Testbed) openOwn(proc *kernel.Process) (simsql.Database, error) {
 	level := string(x.cfg.isolation)
 	if x.SQL.Open != nil {
+		if err := x.checkUnlocksTables(); err != nil {
+			return nil, err
+		}
 		all, rules := x.statements(), len(x.SQL.Rules)
 		return x.SQL.Open(realdb.Config{
 			File:      realdb.File{Schema: x.SQL.Schema, Rules: all[:rules], Steps: all[rules:]},
@@ -88,6 +91,31 @@ func (x *Testbed) openOwn(proc *kernel.Process) (simsql.Database, error) {
 	}
 	kind := dialects[x.SQL.Store].Kind()
 	return rowstore.New(rowstore.Config{Kind: kind, After: x.timers(proc), Isolation: level, Exact: true}), nil
+}
+
+// checkUnlocksTables refuses a client that writes under MySQL's LOCK TABLES, and keeps that lock to the end. No rule
+// could read those writes, although they are committed.
+func (s Setup) checkUnlocksTables() error {
+	if s.SQL.Store != "mysql" || len(s.SQL.Rules) == 0 {
+		return nil
+	}
+	for _, r := range s.Roles {
+		var locking, unseen *simsql.Statement
+		for _, step := range r.Steps {
+			switch verb := step.Verb.Name; {
+			case verb == "LOCK":
+				locking = &step.SQL
+			case verb == "UNLOCK", step.Verb.Has(verbs.Ends):
+				locking, unseen = nil, nil
+			case step.Verb.Has(verbs.SQL) && verb != "SELECT" && locking != nil:
+				unseen = locking
+			}
+		}
+		if unseen != nil {
+			return simsql.Locate(*unseen, &simsql.Refusal{Why: "no rule can read a table while it is locked: end with UNLOCK TABLES"})
+		}
+	}
+	return nil
 }
 
 func noSerializable() *simsql.Refusal {
@@ -177,10 +205,7 @@ func (c *Client) send(s *Step) (err error) {
 
 // unfitFor returns the refusal of an answer that lacks a definite value for one of a step's variables, or nil.
 func unfitFor(names []string, a simsql.Answer) *simsql.Refusal {
-	columns := len(a.Columns) // a real server's answer has no names, so only a row shows how many there are
-	if len(a.Rows) > 0 {
-		columns = len(a.Rows[0])
-	}
+	columns := len(a.Columns)
 	switch {
 	case !a.Query && len(names) > 1:
 		return &simsql.Refusal{Why: "the statement returns no columns, so nothing sets " + names[1]}

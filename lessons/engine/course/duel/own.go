@@ -64,7 +64,7 @@ func (o *Own) Activities(ctx context.Context, texts map[i18n.Lang]catalog.Explan
 		m.Patches = append(m.Patches, patch)
 	}
 	m.Puzzle = r.catalogPuzzle(s.Puzzle, texts)
-	m.Puzzle.Scenario = o.saved
+	m.Puzzle.Scenario, m.Puzzle.OnServer = o.saved, !s.Server.IsZero()
 	if err := r.addRounds(ctx, m, texts); err != nil {
 		return nil, err
 	}

@@ -35,6 +35,8 @@ type Puzzle struct {
 	RunLabel func(name string) i18n.Text
 	// Scenario returns a win on any board as a file that "lockstep verify" takes, and a name for it.
 	Scenario func(ctx context.Context, board int, moves string) (name, text string, err error)
+	// OnServer means that the boards have run on a real database, so that such a file may need one too.
+	OnServer bool
 }
 
 // Brief words a board for people who play it without its lesson. Its texts are Markdown, and each may be empty.

@@ -142,8 +142,13 @@ func (db *DB) askUnlessLocked(st simsql.Statement) simsql.Answer {
 }
 
 // rejected returns the refusal of a statement that the server has called wrong.
-func rejected(err error) error {
-	return &simsql.Refusal{Why: "the database answers: " + sqltext.Printable(err.Error())}
+func rejected(err error) *simsql.Refusal {
+	const unknownDatabase = 1049
+	r := &simsql.Refusal{Why: "the database answers: " + sqltext.Printable(err.Error())}
+	if isMySQL(err, unknownDatabase) {
+		r.Instead = "remove that qualifier, because the file runs in a scratch database"
+	}
+	return r
 }
 
 func tooSlow() error {

@@ -111,12 +111,31 @@ func (db *DB) Check(st simsql.Statement) error {
 	case disconnects.MatchString(outline):
 		return &simsql.Refusal{Why: "RELEASE closes the connection, which lockstep cannot follow: write the step exit instead"}
 	}
-	for _, t := range sqltext.Tokens(st.Text) {
-		if t.Is("?") && db.dialect.store == "mysql" {
-			return &simsql.Refusal{Why: "write a value or a $variable in place of ?", Offset: t.At}
-		}
+	if at := questionMark(st); at >= 0 && db.dialect.store == "mysql" {
+		return &simsql.Refusal{Why: noQuestionMark, Offset: at}
 	}
 	return nil
+}
+
+const noQuestionMark = "write a value or a $variable in place of ?"
+
+// questionMark returns the offset of a statement's first ? outside quotes, or -1.
+func questionMark(st simsql.Statement) int {
+	for _, t := range sqltext.Tokens(st.Text) {
+		if t.Is("?") {
+			return t.At
+		}
+	}
+	return -1
+}
+
+// withPlaceholderHint adds advice to the refusal of a statement with a ?. On PostgreSQL that is also an operator, so
+// only the server can refuse it.
+func withPlaceholderHint(st simsql.Statement, r *simsql.Refusal) *simsql.Refusal {
+	if questionMark(st) >= 0 {
+		r.Instead = noQuestionMark
+	}
+	return r
 }
 
 // noteVolatile notes where a statement depends on real time or on chance.

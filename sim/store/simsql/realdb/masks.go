@@ -48,8 +48,16 @@ var (
 	uuidValue = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
 )
 
-// withBodies returns a statement without PostgreSQL's $$, so that the body of a routine is part of its tokens.
-func withBodies(statement string) string { return dollarQuotes.ReplaceAllString(statement, " ") }
+// withBodies returns a statement without the quotes around the body of a routine, so that the body is among its tokens.
+func withBodies(statement string) string {
+	tokens := sqltext.Tokens(statement)
+	for i := 1; i < len(tokens); i++ {
+		if t := tokens[i]; tokens[i-1].Is("AS") && t.Text[0] == '\'' && createsRoutine.MatchString(sqltext.Outline(statement)) {
+			return statement[:t.At] + " " + t.Unquoted() + " " + statement[t.End:]
+		}
+	}
+	return dollarQuotes.ReplaceAllString(statement, " ")
+}
 
 // refuseChance refuses a file that draws random numbers. A rare draw could break a rule although all runs repeat.
 func refuseChance(f File) error {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
@@ -158,7 +159,7 @@ func (c mysqlConn) do(ctx context.Context, st simsql.Statement, _ part) simsql.A
 
 func readRows(rows *sql.Rows) simsql.Answer {
 	types, _ := rows.ColumnTypes() // the rows are open
-	a := simsql.Answer{Query: len(types) > 0, Affected: simsql.NoCount}
+	a := simsql.Answer{Query: len(types) > 0, Affected: simsql.NoCount, Columns: slicex.Map(types, (*sql.ColumnType).Name)}
 	texts, into := make([]sql.NullString, len(types)), make([]any, len(types))
 	for i := range texts {
 		into[i] = &texts[i]

@@ -31,7 +31,8 @@ type playback struct {
 func (t *Tape) play(ctx context.Context, cfg Config) (simsql.Database, error) {
 	p := &playback{ctx: ctx, cfg: cfg, tape: t, timers: map[int]func(){}}
 	key := cfg.Isolation + " " + cfg.File.key()
-	if p.track = t.track(key); p.track == nil {
+	p.track = t.track(key)
+	if p.track == nil {
 		var err error
 		cfg.Outside(func() { p.track, err = p.recordStart() })
 		if err != nil {

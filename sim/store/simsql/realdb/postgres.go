@@ -17,6 +17,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgproto3"
 
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
@@ -141,6 +142,7 @@ func (c postgresConn) do(ctx context.Context, st simsql.Statement, p part) simsq
 		switch m := message.(type) {
 		case *pgproto3.RowDescription:
 			fields, a.Query = slices.Clone(m.Fields), len(m.Fields) > 0
+			a.Columns = slicex.Map(fields, func(f pgproto3.FieldDescription) string { return string(f.Name) })
 		case *pgproto3.DataRow:
 			if len(a.Rows) <= sqltext.MaxRows {
 				a.Rows = append(a.Rows, postgresRow(m.Values, fields))

@@ -207,6 +207,9 @@ func (r *recorder) send(number int, st simsql.Statement) {
 }
 
 func (r *recorder) answered(number int, st simsql.Statement, a simsql.Answer) {
+	if hasWrongType(a.Err) {
+		a.Err = rejected(a.Err)
+	}
 	if _, refused := errors.AsType[*simsql.Refusal](a.Err); refused {
 		r.db.ok(simsql.Locate(st, a.Err))
 		return
@@ -222,6 +225,12 @@ func (r *recorder) answered(number int, st simsql.Statement, a simsql.Answer) {
 		}
 	}
 	r.outputs = append(r.outputs, out)
+}
+
+// hasWrongType reports whether a value does not suit its column. A write that always fails so would keep any rule.
+func hasWrongType(err error) bool {
+	const wrongTime, wrongValue, noDefault = 1292, 1366, 1364
+	return state(err) == "22P02" || state(err) == "22007" || isMySQL(err, wrongTime, wrongValue, noDefault)
 }
 
 // isRepeatable reports whether the observer can ask a client's query, and gets the same answer from the same data.

@@ -148,7 +148,7 @@ func (s *session) finish() {
 	}
 	switch {
 	case db.file.isMistake(r.statement.Text, a.Err):
-		a.Err = rejected(a.Err)
+		a.Err = withPlaceholderHint(r.statement, rejected(a.Err))
 	case len(a.Rows) > sqltext.MaxRows:
 		a.Err = &simsql.Refusal{Why: simsql.TooManyRows("the answer")}
 	case a.Err != nil && state(a.Err) == "" && !db.ok(a.Err):

@@ -89,6 +89,9 @@ func isSimpleSchema(outline string) bool {
 // An unknown word could name a sequence, a system table or a function with any effect.
 func isSimpleStep(statement string, tables []table) bool {
 	outline := sqltext.Outline(statement)
+	if executable.MatchString(statement) { // an outline leaves it out
+		return false
+	}
 	if !aboutRows.MatchString(outline) {
 		return simpleBegin.MatchString(outline) || simpleEnd.MatchString(outline) || simpleOther.MatchString(outline)
 	}
@@ -105,8 +108,6 @@ func isSimpleStep(statement string, tables []table) bool {
 	for i, t := range tokens {
 		name, isCall := identifier(t), i+1 < len(tokens) && tokens[i+1].Is("(")
 		switch {
-		case t.Kind == sqltext.Block && executable.MatchString(t.Text):
-			return false
 		case t.Kind == sqltext.Quoted && slices.Contains(effectFunctions, name) && isCall: // an outline would hide it
 			return false
 		case name == "", slices.Contains(listed, name):

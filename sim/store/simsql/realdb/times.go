@@ -34,13 +34,23 @@ func dependsOnTime(f File, stamped []string) bool {
 		statements = append(statements, sqltext.Tokens(withBodies(st.Text)))
 	}
 	stamped = withAliases(stamped, slices.Concat(statements...))
-	return slices.ContainsFunc(statements, func(tokens []sqltext.Token) bool {
+	shifts, sorts := false, false
+	for _, tokens := range statements {
 		text := asClock(tokens, stamped)
-		if outline := sqltext.Outline(text); definesTable.MatchString(outline) {
-			return definitionUsesClock(outline)
+		outline, isDefinition := sqltext.Outline(text), definesTable.MatchString(sqltext.Outline(text))
+		if isDefinition && definitionUsesClock(outline) || !isDefinition && dependsOnClock(text) {
+			return true
 		}
-		return dependsOnClock(text)
-	})
+		shifts = shifts || strings.Contains(outline, " INTERVAL ") && timeCall.MatchString(outline)
+		sorts = sorts || sortsBy(tokens, stamped)
+	}
+	return shifts && sorts // the present can overtake a time that has been moved ahead
+}
+
+// sortsBy reports whether one of some columns follows an ORDER BY.
+func sortsBy(tokens []sqltext.Token, columns []string) bool {
+	order := slices.IndexFunc(tokens, func(t sqltext.Token) bool { return t.Is("ORDER") })
+	return order >= 0 && slices.ContainsFunc(tokens[order:], func(t sqltext.Token) bool { return slices.Contains(columns, identifier(t)) })
 }
 
 // withAliases returns some columns in capitals, with the names that AS gives them.
@@ -109,7 +119,7 @@ var (
 const clockWord = "<clock>"
 
 // passesTime lists the words before a bracket that leaves a time within it a time.
-var passesTime = strings.Fields("VALUES VALUE , ( = AS IN FROM EXISTS COALESCE IFNULL GREATEST LEAST DATE_ADD DATE_SUB")
+var passesTime = strings.Fields("VALUES VALUE , ( = AS IN FROM EXISTS COALESCE IFNULL GREATEST LEAST DATE_ADD DATE_SUB TIMEZONE")
 
 // dependsOnClock reports whether a statement does more with the present than store it, perhaps moved by an interval.
 func dependsOnClock(statement string) bool {
@@ -135,13 +145,16 @@ func dependsOnClock(statement string) bool {
 	return false
 }
 
-// definitionUsesClock reports whether a table's definition has the present in a CHECK or a generated column.
+// definitionUsesClock reports whether a table's definition has the present in a CHECK, in a generated column, or among
+// the arguments of a function that computes a default.
 func definitionUsesClock(outline string) bool {
 	words := strings.Fields(timeCall.ReplaceAllString(outline, clockWord))
 	depth := 0 // of the brackets of such an expression
 	for i, word := range words {
 		switch {
 		case word == "(" && (depth > 0 || words[i-1] == "CHECK" || words[i-1] == "AS"):
+			depth++
+		case word == "(" && words[i-2] == "DEFAULT" && !slices.Contains(passesTime, words[i-1]):
 			depth++
 		case word == ")" && depth > 0:
 			depth--

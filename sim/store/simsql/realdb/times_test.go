@@ -9,6 +9,7 @@ import (
 func TestDependsOnTime(t *testing.T) {
 	for statement, want := range map[string]bool{
 		"CREATE TABLE t (id INT CHECK (id > 0), at TIMESTAMP(6) DEFAULT NOW(6) ON UPDATE CURRENT_TIMESTAMP, KEY i (at))": false,
+		"CREATE TABLE t (at TIMESTAMP DEFAULT timezone('utc', now()), b TIMESTAMP DEFAULT (now()))":                      false,
 		"CREATE UNIQUE INDEX i ON t (id, at) WHERE at IS NULL":                                                           false,
 		`INSERT INTO "t" ("at", "id") VALUES (now(), 1), (now() + interval '1 day', 2) RETURNING "at"`:                   false,
 		"INSERT INTO t (id, at) VALUES (1, NOW()) ON DUPLICATE KEY UPDATE at = VALUES(at)":                               false,
@@ -18,16 +19,19 @@ func TestDependsOnTime(t *testing.T) {
 		"UPDATE t SET n = 1 WHERE id = (SELECT id FROM t ORDER BY at LIMIT 1 FOR UPDATE SKIP LOCKED)":                    false,
 		"SELECT t0.id, t0.at AS at_1, t0.n FROM t t0 ORDER BY t0.at DESC, id":                                            false,
 
-		"SELECT id FROM t WHERE at > '2030-01-01'":                                       true,
-		"SELECT count(*) FROM (SELECT at AS a, n FROM t) x WHERE a > '2030-01-01'":       true,
-		"SELECT TIMESTAMPDIFF(SECOND, at, at) FROM t":                                    true,
-		"UPDATE t SET n = TIMESTAMPDIFF(SECOND, '2030-01-01', NOW())":                    true,
-		"UPDATE t SET took = now() - at":                                                 true,
-		"INSERT INTO t (n) VALUES (UNIX_TIMESTAMP() + 10)":                               true,
-		"INSERT INTO t (n) VALUES (extract(epoch FROM now())::int)":                      true,
-		"CREATE TABLE t (at TIMESTAMP, CHECK ((at) <= '2030-01-01'))":                    true,
-		"CREATE TABLE t (at TIMESTAMP, late BOOL GENERATED ALWAYS AS (at > due) STORED)": true,
-		"CREATE FUNCTION f() RETURNS INT AS $$ SELECT 1 FROM t WHERE at < due $$":        true,
+		"SELECT id FROM t WHERE at > '2030-01-01'":                                                        true,
+		"SELECT count(*) FROM (SELECT at AS a, n FROM t) x WHERE a > '2030-01-01'":                        true,
+		"SELECT TIMESTAMPDIFF(SECOND, at, at) FROM t":                                                     true,
+		"UPDATE t SET n = TIMESTAMPDIFF(SECOND, '2030-01-01', NOW())":                                     true,
+		"UPDATE t SET took = now() - at":                                                                  true,
+		"INSERT INTO t (n) VALUES (UNIX_TIMESTAMP() + 10)":                                                true,
+		"INSERT INTO t (n) VALUES (extract(epoch FROM now())::int)":                                       true,
+		"CREATE TABLE t (at TIMESTAMP, CHECK ((at) <= '2030-01-01'))":                                     true,
+		"CREATE TABLE t (at TIMESTAMP, late BOOL GENERATED ALWAYS AS (at > due) STORED)":                  true,
+		"CREATE FUNCTION f() RETURNS BOOL AS 'SELECT due < now() FROM t WHERE s = ''x'' ' LANGUAGE sql":   true,
+		"CREATE TABLE t (minute TIMESTAMP UNIQUE DEFAULT date_trunc('minute', now()))":                    true,
+		"UPDATE t SET at = now() + interval '1 minute' WHERE id = (SELECT id FROM t ORDER BY at LIMIT 1)": true,
+		"CREATE FUNCTION f() RETURNS INT AS $$ SELECT 1 FROM t WHERE at < due $$":                         true,
 	} {
 		if got := dependsOnTime(File{Steps: []simsql.Statement{{Text: statement}}}, []string{"at"}); got != want {
 			t.Errorf("%s: got %v", statement, got)
@@ -42,15 +46,16 @@ func TestIsSimpleStep(t *testing.T) {
 		`INSERT INTO "t" (id) VALUES (1) ON CONFLICT (id) DO NOTHING`:                          true,
 		"BEGIN ISOLATION LEVEL REPEATABLE READ":                                                true,
 
-		"BEGIN ISOLATION LEVEL SERIALIZABLE":         false,
-		"START TRANSACTION WITH CONSISTENT SNAPSHOT": false,
-		"SELECT xmax FROM t":                         false,
-		"SELECT count(*) FROM t, pg_locks":           false,
-		"SELECT snapshot(id) FROM t":                 false,
-		`SELECT "pg_try_advisory_lock"(1)`:           false,
-		"SELECT id FROM t /*!80000 FOR UPDATE */":    false,
-		"SELECT @n := id FROM t":                     false,
-		"LOCK TABLE t":                               false,
+		"BEGIN ISOLATION LEVEL SERIALIZABLE":                     false,
+		"START TRANSACTION WITH CONSISTENT SNAPSHOT":             false,
+		"START TRANSACTION /*!40100 WITH CONSISTENT SNAPSHOT */": false,
+		"SELECT xmax FROM t":                                     false,
+		"SELECT count(*) FROM t, pg_locks":                       false,
+		"SELECT snapshot(id) FROM t":                             false,
+		`SELECT "pg_try_advisory_lock"(1)`:                       false,
+		"SELECT id FROM t /*!80000 FOR UPDATE */":                false,
+		"SELECT @n := id FROM t":                                 false,
+		"LOCK TABLE t":                                           false,
 	} {
 		if got := isSimpleStep(statement, tables); got != want {
 			t.Errorf("%s: got %v", statement, got)

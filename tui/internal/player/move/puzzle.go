@@ -69,20 +69,24 @@ func (m *Mover) saveWin() {
 				m.display.ShowError(textNotSaved, err)
 				return
 			}
-			m.showSaved(name)
+			m.showSaved(name, p.OnServer)
 		}
 	})
 }
 
-func (m *Mover) showSaved(file string) {
+func (m *Mover) showSaved(file string, onServer bool) {
+	command, call := "lockstep verify "+file, `scenarios.Verify(t, "testdata")`
+	if onServer {
+		command, call = command+" --database URL", `scenarios.VerifyOn(t, "testdata", url)`
+	}
 	m.display.Open(&display.Dialog{Keys: []screen.Key{m.display.CloseKey(txt.HintBack)}, Card: func() *card.Card {
 		c := m.display.NewCard(m.app.Text(textSaved), looks.Yours)
 		c.Sideless = true
 		c.Say(m.app.Text(textReplay), looks.Plain)
-		c.Say("lockstep verify "+file, looks.Code)
+		c.Say(command, looks.Code)
 		c.Gap()
 		c.Say(m.app.Text(textGoTest), looks.Plain)
-		c.Say(`import "github.com/lockstep-sim/lockstep/scenarios"`+"\n"+`scenarios.Verify(t, "testdata")`, looks.Code)
+		c.Say(`import "github.com/lockstep-sim/lockstep/scenarios"`+"\n"+call, looks.Code)
 		return c
 	}})
 }
