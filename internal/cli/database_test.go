@@ -23,15 +23,16 @@ func TestDatabase_postgres(t *testing.T) {
 	write(t, "interview.txt", "interview T\n8 min puzzle tickets.scn\n")
 
 	got := commandLine("verify tickets.scn")
-	if first, _, _ := strings.Cut(got.stderr, "\n"); got.status != statusUsage || !strings.Contains(first, "--database postgres://") {
+	if got.status != statusUsage || !strings.Contains(got.stderr, "add --database postgres://") {
 		t.Errorf("without a server: %+v", got)
 	}
 	for command, want := range map[string][]string{
-		page.find(`\n    lockstep (verify \S+)`): {"shipped falls to", "no order of these moves breaks locked", "ran on PostgreSQL 1"},
-		"play tickets.scn --plain":               {"ran on PostgreSQL 1"},
-		"export tickets.scn -o page.html":        nil,
-		"training workshop.txt -o workshop":      {"runs its SQL on mysql, but the URL is one of postgres, so it ran without that server"},
-		"interview interview.txt -o interview":   nil,
+		page.find(`\n    lockstep (verify \S+)`):  {"shipped falls to", "no order of these moves breaks locked", "ran on PostgreSQL 1"},
+		"play tickets.scn --plain --variant move": {"ran on PostgreSQL 1"},
+		"run tickets.scn":                         {"VIOLATION of not-oversold"},
+		"export tickets.scn -o page.html":         nil,
+		"training workshop.txt -o workshop":       {"runs its SQL on mysql, but the URL is one of postgres, so it ran without that server"},
+		"interview interview.txt -o interview":    nil,
 	} {
 		got := commandLine(command + " --database " + url)
 		said := strings.Join(strings.Fields(got.stdout+got.stderr), " ")
@@ -77,9 +78,9 @@ func TestRun_emptyLineInAClient(t *testing.T) {
 // The player refuses this file for the name of its variant, which does not matter to a test.
 func TestVerify_passesWhatATestPasses(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "own.scn", "resource n=0\nvariant attack expect no-violation\nclient W[2] every 1s: read n; write n=1\n"+
+	write(t, "own.scn", "resource n=0\nvariant move expect no-violation\nclient W[2] every 1s: read n; write n=1\n"+
 		"puzzle goal no-lost-update\npuzzle moves: order\n")
 	wantParts(t, commandLine("verify own.scn"), statusOK, "falls to", "nobody can play it", "rename the variant")
-	wantParts(t, commandLine("play own.scn --plain"), statusUsage, "rename the variant")
+	wantParts(t, commandLine("export own.scn"), statusUsage, "rename the variant")
 	scenarios.Verify(t, "own.scn")
 }

@@ -20,8 +20,9 @@ import (
 var (
 	codeBlock  = regexp.MustCompile("(?m)^```\\w*\n(?s:(.*?))^```$|^\n((?:    .*\n)+)")
 	clientLine = regexp.MustCompile(`(?m)^client \w`)
-	notToRun   = regexp.MustCompile(`^# scenarios/|aquire`) // an excerpt from a lesson, and a file with typos
-	indent     = regexp.MustCompile(`(?m)^    `)
+	// notToRun matches an excerpt from a lesson, a file with typos, and the file that TestDatabase_postgres runs.
+	notToRun = regexp.MustCompile(`^# scenarios/|aquire|^title The last seat was sold twice`)
+	indent   = regexp.MustCompile(`(?m)^    `)
 )
 
 // manualExamples returns the text of each scenario in the manual and the READMEs, by its page and line.

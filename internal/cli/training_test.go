@@ -43,7 +43,7 @@ func TestTraining_incidents(t *testing.T) {
 		write(t, "plan.txt", "6 min "+in.ID)
 		got := lockstep("training", "plan.txt", "-o", "out", "--lang=zh")
 		if in.Server != "" {
-			if got.status != 2 || !strings.Contains(got.stderr, in.ID+" needs a real database") {
+			if got.status != 2 || !strings.Contains(got.stderr, "add --database "+in.Server) {
 				t.Errorf("got %+v", got)
 			}
 			continue

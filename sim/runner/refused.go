@@ -20,10 +20,10 @@ import (
 // ended the run.
 var ErrRefused = errors.New("the SQL is refused")
 
-// ServerOffer returns the advice that comes first when the built-in database refuses SQL for a store.
-func ServerOffer(store string) string {
-	return fmt.Sprintf("to run this SQL unchanged on a real server, add --database %s://USER@HOST, or call scenarios.VerifyOn "+
-		"in a test. Without a server:", store)
+// WithServerOffer puts the advice to use a real server of a store before a message that the built-in database refuses SQL.
+func WithServerOffer(store, message string) string {
+	return fmt.Sprintf("to run your SQL unchanged, add --database %s://USER@HOST, or call scenarios.VerifyOn in a test. "+
+		"Without a server, %s", store, message)
 }
 
 // RefusedInDraft returns what the built-in database refuses of the SQL of a file with mistakes.
@@ -72,13 +72,16 @@ func (e *refusedError) reasons() (errs script.Errors) {
 	return errs
 }
 
-// withServer returns the reasons, after the offer of a real database if that would help.
+// withServer returns the reasons. The first that a real database would remove begins by offering one.
 func (e *refusedError) withServer() script.Errors {
 	errs := e.reasons()
-	if !slices.ContainsFunc(e.refusals, func(r *simsql.Refusal) bool { return r.Inexact }) {
-		return errs
+	for i, err := range errs {
+		if slices.ContainsFunc(e.refusals, func(r *simsql.Refusal) bool { return r.Inexact && strings.HasPrefix(err.Msg, r.Error()) }) {
+			errs[i].Msg = WithServerOffer(e.store, err.Msg)
+			break
+		}
 	}
-	return slices.Insert(errs, 0, script.Error{File: e.sc.File, Pos: errs[0].Pos, Msg: ServerOffer(e.store)})
+	return errs
 }
 
 // refused returns the error for a statement that has ended the run. On the built-in database, it also lists

@@ -40,8 +40,7 @@ func TestRun_refusesPayoutAtOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err = runAll(t, string(text))
-	wantLines(t, err, "--database postgres://",
-		":5:…a foreign key: drop each REFERENCES", ":20:…INSERT …SELECT: read the values first…(also on lines 30, 40)")
+	wantLines(t, err, ":5:…--database postgres://…a foreign key: drop each REFERENCES", ":20:…INSERT …SELECT: read the values first…(also on lines 30, 40)")
 	followed := strings.NewReplacer(" REFERENCES settlements(id)", "",
 		"INSERT INTO payouts (settlement_id, amount) SELECT id, amount FROM settlements WHERE id = 881",
 		"due = SELECT amount FROM settlements WHERE id = 881; INSERT INTO payouts (settlement_id, amount) VALUES (881, $due)")
@@ -64,8 +63,8 @@ variant two
 client A when variant=one: SELECT doc, n FROM a; SELECT nn FROM a; INSERT INTO b VALUES (1, 2)
 client A when variant=two: UPDATE c SET late = 1; SELECT 1 FROM c JOIN b ON true FOR SHARE
 `)
-	wantLines(t, err, ":3:…--database mysql://",
-		":3:…a key on the column id", ":3:…CHECK: drop it", ":3:…a foreign key", `:5:…"AS" here`, ":7:…ALTER: write the table's final form",
+	wantLines(t, err,
+		":3:…--database mysql://…a key on the column id", ":3:…CHECK: drop it", ":3:…a foreign key", `:5:…"AS" here`, ":7:…ALTER: write the table's final form",
 		":8:…avg(): read sum()", ":8:…GROUP BY", ":11:…reads the column doc", ":11:…no column nn",
 		":12:…JOIN: use one table", ":12:…FOR SHARE: write FOR UPDATE")
 }
@@ -80,7 +79,7 @@ variant two
 client A when variant=one: UPDATE t SET m = m + 0.05 WHERE m > 1
 client A when variant=two: m = SELECT m FROM t
 `)
-	wantLines(t, err, "--database postgres://", ":7:…99.95 may not fit the column m: widen", ":8:…no ORDER BY")
+	wantLines(t, err, ":7:…--database postgres://…99.95 may not fit the column m: widen", ":8:…no ORDER BY")
 }
 
 func TestRun_decimals(t *testing.T) {

@@ -41,12 +41,12 @@ func cannotRun(ctx context.Context, sc *script.Scenario, b *Board, err error) er
 	case errors.Is(err, errTooLong):
 		advice = shortenIt
 	}
-	pos := sc.Variant(b.Variant).Name.Pos
-	errs := script.Errors{{File: sc.File, Pos: pos, Msg: fmt.Sprintf("variant %s cannot be a puzzle (%v): %s", b.Variant, err, advice)}}
+	message := fmt.Sprintf("variant %s cannot be a puzzle (%v): %s", b.Variant, err, advice)
 	if refused, ok := errors.AsType[*simsql.Refusal](err); ok && refused.Inexact {
 		store, _ := sc.SQLStoreOf(b.Variant, b.params) // the board has run
-		return append(script.Errors{{File: sc.File, Pos: pos, Msg: runner.ServerOffer(store)}}, errs...)
+		message = runner.WithServerOffer(store, message)
 	}
+	errs := refusal(sc, sc.Variant(b.Variant).Name.Pos, "%s", message)
 	if b.tape != nil && !errors.Is(err, errTooLarge) && !errors.Is(err, errTooLong) {
 		return unsureError{errs}
 	}

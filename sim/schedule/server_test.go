@@ -186,7 +186,7 @@ puzzle moves: order`,
 	} {
 		_, err := Solver{}.Solve(t.Context(), parse(t, text))
 		lines, _ := errors.AsType[script.Errors](err)
-		if len(lines) != 2 || !strings.Contains(lines[0].Msg, "--database postgres://") {
+		if len(lines) != 1 || !strings.HasPrefix(lines[0].Msg, "to run your SQL unchanged, add --database postgres://") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -94,7 +94,7 @@ func ownTag(x *index, step int) Tag {
 // withKeptRow adds to a statement's name the variables that keep a row of its answer, as after RETURNING.
 func withKeptRow(x *index, e *trace.Event, name sentence.Phrase) sentence.Phrase {
 	kept := keptFrom(x, e)
-	if hasRow := !e.Answer().Rows && e.Reply != "OK"; !hasRow || len(kept) == 0 {
+	if isCount := e.Answer().Rows; isCount || len(kept) == 0 {
 		return name
 	}
 	return label("statement-sets", name.Text(), keptLabel(kept))
