@@ -50,8 +50,9 @@ var storeNames = regexp.MustCompile(`\b(Redis|ZooKeeper|etcd|Consul|database|[Ff
 // lessonFactor holds the lessons back. They borrow the words of the cards that lead to them, and would outrank those.
 const lessonFactor = 0.85
 
-// serverFactor puts an incident that needs a real database after the others that match as well.
-const serverFactor = 0.85
+// serverFactor puts an incident that needs a real database after the others that match as well, also after one
+// whose text is twice as long, and whose words therefore count less.
+const serverFactor = 0.65
 
 // Every text is about the subject, whether it says so or not. So those words decide only if a query has no others.
 const (
