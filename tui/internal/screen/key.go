@@ -158,11 +158,14 @@ func Unhinted(k Key) Key { return k.Ranked(0) }
 
 // AnswerKeys returns a digit for each of n choices, at most 9. answer receives the choice's index, from 0.
 func AnswerKeys(n int, text i18n.Text, answer func(choice int)) []Key {
-	keys := make([]Key, n)
+	keys, digits := make([]Key, n), "1"
+	if n > 1 {
+		digits += "–" + strconv.Itoa(n)
+	}
 	for i := range keys {
 		keys[i] = Unhinted(Action(text, func() { answer(i) }, strconv.Itoa(i+1)))
 		if i == 0 {
-			keys[i].Hints = []Hint{{Rank: ActionRank, Text: text, Keys: []string{"1–" + strconv.Itoa(n)}}}
+			keys[i].Hints = []Hint{{Rank: ActionRank, Text: text, Keys: []string{digits}}}
 		}
 	}
 	return keys

@@ -13,6 +13,7 @@ interface PuzzleGraph {
 interface PuzzleBoard extends PuzzleGraph {
   toWin: number[];
   rest?: number[];
+  noReplay?: boolean;
   label: Words;
   rules?: Markup;
   idea: Markup;

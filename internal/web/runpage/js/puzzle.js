@@ -26,7 +26,8 @@ function firstAttack() {
 export function shownPlay() {
   if (state.screen?.kind !== "puzzle") return undefined;
   const { board = 0 } = state.screen;
-  state.games[board] ??= newGame(board, board ? firstAttack() : "");
+  const replays = board > 0 && !lessonPuzzle().boards[board]?.noReplay;
+  state.games[board] ??= newGame(board, replays ? firstAttack() : "");
   return new Play(lessonPuzzle(), state.games[board]);
 }
 

@@ -36,6 +36,9 @@ func TestOwn_fixAtWork(t *testing.T) {
 		if strings.Contains(verdict, "attack") != strings.Contains(c.said, "attack") {
 			t.Errorf("%s: the verdict is %q", c.steps, verdict)
 		}
+		if m.Puzzle.Boards[1].NoReplay == strings.Contains(c.said, "attack") {
+			t.Errorf("%s: NoReplay is %v", c.steps, m.Puzzle.Boards[1].NoReplay)
+		}
 		if c.said == "" {
 			if patch.Rounds != nil {
 				t.Errorf("%s has a picture in which nothing holds a client back", c.steps)
