@@ -257,7 +257,7 @@ func TestRun_rowTakesTheDriversURLs(t *testing.T) {
 	if _, err := db.Exec(`CREATE SCHEMA "Shop"`); err != nil {
 		t.Fatal(err)
 	}
-	for _, params := range []string{"schema=public", "pool_max_conns=5", "dial=30s", "currentSchema=public", "schema=Shop"} {
+	for _, params := range []string{"schema=public", "pool_max_conns=5", "dial=30s", "currentSchema=public", "schema=Shop&accept=several-servers"} {
 		var out bytes.Buffer
 		o := brief(server.DSN()+"&"+params, &out)
 		o.Row = true

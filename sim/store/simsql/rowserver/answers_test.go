@@ -66,6 +66,14 @@ var conversation = []struct {
 	{"UPDATE t SET at = $1", []any{time.Time{}}, refused},
 	{"SELECT at FROM t", nil, refused},
 	{"CREATE INDEX ON t (n)", nil, refused},
+	{"DELETE FROM t # WHERE id = 1", nil, refused},
+	{"SELECT id FROM t WHERE n ＝ 7", nil, refused},
+	{"UPDATE t SET name = '\xff' WHERE id = 1", nil, refused},
+	{"SELECT count(*) FROM pg_locks", nil, refused},
+	{"SELECT " + strings.Repeat("(", 500_000) + "1", nil, refused},
+	{"SELECT " + strings.Repeat("(", 33) + "1" + strings.Repeat(")", 33), nil, refused},
+	{"INSERT INTO lockstep_rows (name) VALUES ($1) ON CONFLICT (name) DO NOTHING", []any{"a\x00"}, refused},
+	{"SELECT count(*) FROM t WHERE name = '#' -- #", nil, "count: int64 0"},
 
 	{"BEGIN", nil, "0 rows"},
 	{"DELETE FROM t WHERE id = $1", []any{1}, "1 rows"},
@@ -86,6 +94,36 @@ func TestServer_answers(t *testing.T) {
 		wantErr(t, err, nil)
 		converse(t, db, false)
 	})
+}
+
+func TestServer_pool(t *testing.T) {
+	t.Run("stand-in", func(t *testing.T) { misusePool(t, sql.OpenDB(New())) })
+	t.Run("postgres", func(t *testing.T) {
+		db, err := sql.Open("pgx", realserver.Postgres(t).DSN())
+		wantErr(t, err, nil)
+		misusePool(t, db)
+	})
+}
+
+// misusePool leaves a transaction open in the pool, and then sends a statement between the rows of a query.
+func misusePool(t *testing.T, db *sql.DB) {
+	defer db.Close()
+	for _, statement := range []string{"CREATE TABLE t (id int PRIMARY KEY)", "BEGIN", "INSERT INTO t VALUES (1)", "ROLLBACK"} {
+		_, err := db.ExecContext(t.Context(), statement)
+		wantErr(t, err, nil)
+	}
+	tx, err := db.BeginTx(t.Context(), nil)
+	wantErr(t, err, nil)
+	defer func() { _ = tx.Rollback() }() // pgx may have closed the connection
+	rows, err := tx.QueryContext(t.Context(), "SELECT id FROM t")
+	wantErr(t, err, nil)
+	defer rows.Close()
+	if !rows.Next() {
+		t.Fatal("the INSERT has joined the transaction that was left in the pool")
+	}
+	if _, err := tx.ExecContext(t.Context(), "DELETE FROM t"); err == nil {
+		t.Error("a statement ran while rows were open")
+	}
 }
 
 func converse(t *testing.T, db *sql.DB, isStandIn bool) {

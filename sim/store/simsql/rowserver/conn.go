@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 )
 
 var (
@@ -27,7 +28,7 @@ var (
 
 func refuse(statement, why string) error {
 	return fmt.Errorf("%w: the stand-in for PostgreSQL refuses %q: %s; use a real database",
-		errors.ErrUnsupported, statement, why)
+		errors.ErrUnsupported, sqltext.Printable(statement), why)
 }
 
 // conn is a connection, and also its transaction. database/sql calls one method at a time.
@@ -35,6 +36,7 @@ type conn struct {
 	server  *Server
 	session simsql.Session
 	closed  bool
+	reading bool // the rows of a query are open
 }
 
 // do executes a statement and waits for the answer. If ctx ends first, it closes the connection as
@@ -45,12 +47,21 @@ func (c *conn) do(ctx context.Context, statement string, args ...driver.NamedVal
 		return simsql.Answer{}, driver.ErrBadConn
 	case ctx.Err() != nil:
 		return simsql.Answer{}, ctx.Err()
+	case c.reading:
+		return simsql.Answer{}, refuse(statement, "close the rows of the last query first, as pgx requires")
 	case strings.HasPrefix(statement, "SAVEPOINT"):
 		return simsql.Answer{}, refuse(statement, "it has no savepoints, which rowlock.InLease needs")
 	case createsLocks.MatchString(statement) && !c.inTransaction() && !c.server.created.Swap(true):
 		return simsql.Answer{}, nil // New has created the table, but the caller need not know that
 	}
 	trusted := ofLocks.MatchString(statement) || setsWait.MatchString(statement) && c.inTransaction()
+	why := unfitKey(args)
+	if !trusted {
+		why = unfitText(statement)
+	}
+	if why != "" {
+		return simsql.Answer{}, refuse(statement, why)
+	}
 	select {
 	case a := <-c.send(simsql.Statement{Text: statement, Args: simsql.Values(args), Trusted: trusted}):
 		if r, ok := errors.AsType[*simsql.Refusal](a.Err); ok {
@@ -92,7 +103,39 @@ func (c *conn) ExecContext(ctx context.Context, statement string, args []driver.
 // QueryContext implements driver.QueryerContext.
 func (c *conn) QueryContext(ctx context.Context, statement string, args []driver.NamedValue) (driver.Rows, error) {
 	a, err := c.do(ctx, statement, args...)
-	return simsql.Rows(a), err
+	if err != nil {
+		return nil, err
+	}
+	c.reading = true
+	return rows{simsql.Rows(a), c}, nil
+}
+
+// rows keeps its connection busy until it is closed.
+type rows struct {
+	driver.Rows
+	conn *conn
+}
+
+func (r rows) Close() error {
+	r.conn.reading = false
+	return r.Rows.Close()
+}
+
+// ResetSession implements driver.SessionResetter. Like pgx, it gives up a connection that has come back to the pool
+// within a transaction.
+func (c *conn) ResetSession(context.Context) error {
+	if c.closed || c.inTransaction() {
+		return driver.ErrBadConn
+	}
+	return nil
+}
+
+// BeginTx implements driver.ConnBeginTx.
+func (c *conn) BeginTx(_ context.Context, opts driver.TxOptions) (driver.Tx, error) {
+	if opts != (driver.TxOptions{}) {
+		return nil, refuse("BEGIN", "it takes no options for a transaction")
+	}
+	return c.Begin()
 }
 
 // IsValid implements driver.Validator.

@@ -17,11 +17,11 @@
 // The locks use the table lockstep_rows, which you need not create. Your own statements, as in inrow.Lock.DoTx, run
 // by the rules of lockstep's built-in database (docs/reference/sql.md): one table at a time, with small tables of
 // integers, decimals, texts and booleans. Arguments such as $1 are integers, strings, booleans or nil.
-// Create tables outside a transaction.
+// Create tables outside a transaction. A statement has at most 20,000 bytes, and a key 2,000.
 //
 // The server answers as PostgreSQL does, or refuses with errors.ErrUnsupported. Roll back a transaction after
-// a refusal. Prepared statements, savepoints and the catalogue need a real database, and so do CreateSchema,
-// Inspect, Free, rowlock.InLease and rowlock.Record.
+// a refusal. Prepared statements, savepoints, CREATE INDEX, options for a transaction and the catalogue need a real
+// database, and so do CreateSchema, Inspect, Free, rowlock.InLease and rowlock.Record.
 //
 // The locks and tables are in memory, and only the clients of one [Server] share them.
 package rowserver
