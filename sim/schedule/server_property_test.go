@@ -27,6 +27,7 @@ type feature struct {
 	begin  string // in place of BEGIN
 	// The statements whose results would show a wrong merge. The first client always writes, and the second reads.
 	read, write string
+	second      string // the steps of that client, in place of random ones
 }
 
 var features = []feature{
@@ -83,6 +84,10 @@ sql CREATE TRIGGER noted BEFORE UPDATE ON t FOR EACH ROW INSERT INTO changes VAL
 		name: "generated ids", only: "mysql", merges: true, lines: "sql CREATE TABLE log (id INT AUTO_INCREMENT PRIMARY KEY, who INT)",
 		read: "SELECT max(id) FROM log", write: "INSERT INTO log (who) VALUES (WHO)",
 	},
+	{ // the first answer does not show when the snapshot was taken
+		name: "hidden snapshot", merges: true, lines: "param isolation=repeatable-read",
+		second: "BEGIN; SELECT 0 FROM t; x = SELECT n FROM t WHERE id = 1",
+	},
 }
 
 // randomSQLFile returns a puzzle of two short clients that use a feature.
@@ -118,7 +123,7 @@ client A: %s
 client B: %s
 puzzle goal small
 puzzle moves: order
-`, store, f.engine, f.lines, strings.ReplaceAll(a, "WHO", "1"), strings.ReplaceAll(b, "WHO", "2"))
+`, store, f.engine, f.lines, strings.ReplaceAll(a, "WHO", "1"), strings.ReplaceAll(or(f.second, b), "WHO", "2"))
 }
 
 func connect(t testing.TB, url string) (context.Context, *realdb.Server) {
