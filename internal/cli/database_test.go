@@ -28,7 +28,7 @@ func TestDatabase_postgres(t *testing.T) {
 	}
 	for command, want := range map[string][]string{
 		page.find(`\n    lockstep (verify \S+)`):  {"shipped falls to", "no order of these moves breaks locked", "ran on PostgreSQL 1"},
-		"play tickets.scn --plain --variant move": {"ran on PostgreSQL 1"},
+		"play tickets.scn --plain --variant mend": {"ran on PostgreSQL 1"},
 		"run tickets.scn":                         {"VIOLATION of not-oversold"},
 		"export tickets.scn -o page.html":         nil,
 		"training workshop.txt -o workshop":       {"runs its SQL on mysql, but the URL is one of postgres, so it ran without that server"},
