@@ -67,6 +67,9 @@ func (c *conn) do(ctx context.Context, statement string, args ...driver.NamedVal
 		if r, ok := errors.AsType[*simsql.Refusal](a.Err); ok {
 			return a, refuse(statement, r.Why)
 		}
+		if errors.Is(a.Err, simsql.ErrRolledBack) { // PostgreSQL reports that only in the command's tag, which Commit reads
+			return simsql.Answer{Err: a.Err}, nil
+		}
 		a.Affected = max(a.Affected, 0) // pgx counts no rows for a statement such as BEGIN
 		return a, a.Err
 	case <-ctx.Done():
@@ -150,8 +153,8 @@ func (c *conn) Commit() error             { return c.control("COMMIT") }
 func (c *conn) Rollback() error           { return c.control("ROLLBACK") }
 
 func (c *conn) control(statement string) error {
-	_, err := c.do(context.Background(), statement)
-	if errors.Is(err, simsql.ErrRolledBack) {
+	a, err := c.do(context.Background(), statement)
+	if errors.Is(a.Err, simsql.ErrRolledBack) {
 		return pgx.ErrTxCommitRollback
 	}
 	return err

@@ -17,10 +17,11 @@
 // The locks use the table lockstep_rows, which you need not create. Your own statements, as in inrow.Lock.DoTx, run
 // by the rules of lockstep's built-in database (docs/reference/sql.md): one table at a time, with small tables of
 // integers, decimals, texts and booleans. Arguments such as $1 are integers, strings, booleans or nil.
-// Create tables outside a transaction. A statement has at most 20,000 bytes, and a key 2,000.
+// Create tables outside a transaction. A statement has at most 20,000 bytes, and a lock's key 2,000.
+// It may accept a table's definition, or a long value in a key, that PostgreSQL rejects. Rows have no column types.
 //
-// The server answers as PostgreSQL does, or refuses with errors.ErrUnsupported. Roll back a transaction after
-// a refusal. Prepared statements, savepoints, CREATE INDEX, options for a transaction and the catalogue need a real
+// Otherwise the server answers as PostgreSQL does, or refuses with errors.ErrUnsupported. Roll back a transaction
+// after a refusal. Prepared statements, savepoints, CREATE INDEX, options for a transaction and the catalogue need a real
 // database, and so do CreateSchema, Inspect, Free, rowlock.InLease and rowlock.Record.
 //
 // The locks and tables are in memory, and only the clients of one [Server] share them.

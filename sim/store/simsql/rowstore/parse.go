@@ -245,6 +245,9 @@ func (p *parser) selected(st *statement) {
 	if p.db.runsProgram() && label == "" {
 		label = e.defaultLabel()
 	}
+	if p.db.runsProgram() && p.seesName() { // PostgreSQL has a long list of words that need the AS
+		unsupported(p.peek().At, "", "a column's new name without AS")
+	}
 	if p.take("AS") || p.seesName() {
 		label = p.name().text
 	}

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 )
 
 // runsProgram reports whether the running statement is a program's own; see [Config.Program].
@@ -25,7 +25,7 @@ func (p *parser) placeholder() *expr {
 	switch v := p.args[n-1].(type) {
 	case nil, bool, int64:
 	case string:
-		if !utf8.ValidString(v) || strings.Contains(v, "\x00") {
+		if !sqltext.IsText(v) {
 			mistake(t.At, "%s is not a valid text", t.Text)
 		}
 	default:
@@ -100,6 +100,9 @@ func (e *expr) defaultLabel() string {
 // forProgram returns the value of e as pgx does, which gives a NUMERIC as a string. A sum of BIGINTs is one too.
 func forProgram(e *expr, value driver.Value) driver.Value {
 	sumsBigints := e.any(func(part *expr) bool { return part.op == "SUM" && part.args[0].typ.max > math.MaxInt32 })
+	if sumsBigints && e.any(func(part *expr) bool { return part.op == "/" }) { // its result would have a fraction of zeros
+		unsupported(e.at, "", "a division with a sum of BIGINTs")
+	}
 	if value != nil && (e.typ.kind == decimal || e.typ.kind == integer && sumsBigints) {
 		return fmt.Sprint(value)
 	}

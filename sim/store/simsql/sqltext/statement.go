@@ -18,6 +18,9 @@ const (
 	MaxRows  = 1_000  // of a table, and of an answer
 )
 
+// IsText reports whether PostgreSQL takes a string as a text: it has to be UTF-8 without a zero byte.
+func IsText(s string) bool { return utf8.ValidString(s) && !strings.Contains(s, "\x00") }
+
 // Variables returns a statement's variables in order, each as often as it occurs.
 func Variables(statement string) []Token {
 	return slicex.Filter(Tokens(statement), func(t Token) bool { return t.Kind == Variable })
