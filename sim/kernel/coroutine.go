@@ -49,6 +49,6 @@ func growStack(i int) byte {
 	if i < 0 {
 		return 0
 	}
-	var frame [10 << 10]byte
+	var frame [20 << 10]byte
 	return frame[i]
 }
