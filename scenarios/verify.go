@@ -143,8 +143,7 @@ func verifyPuzzle(ctx context.Context, t *testing.T, sc *script.Scenario) {
 		}
 	}}
 	solution, err := solver.Verdicts(ctx, sc)
-	// The two searches can meet different limits, and "lockstep verify" passes a file if either gets through.
-	if _, refused := errors.AsType[script.Errors](err); refused && !errors.Is(err, schedule.ErrUnsure) {
+	if schedule.OtherSearchMayPass(ctx, err) { // "lockstep verify" passes a file if either gets through
 		solution, err = solver.Solve(ctx, sc)
 	}
 	if err != nil {

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -11,11 +10,10 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/sim/schedule"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
 
-var textSolving = i18n.New("Searching the puzzle: %s, %d of at most 5,000 positions. Ctrl-C stops.",
-	"正在搜索谜题：%s，已搜索 %d 个局面，上限 5000 个。按 Ctrl-C 停止。")
+var textSolving = i18n.New("Searching the puzzle: %s, %d of at most %d positions. Ctrl-C stops.",
+	"正在搜索谜题：%s，已搜索 %d 个局面，上限 %d 个。按 Ctrl-C 停止。")
 
 // solvingLogGap is the time between two lines of a puzzle's progress where no line can be redrawn.
 const solvingLogGap = 5 * time.Second
@@ -24,7 +22,7 @@ const solvingLogGap = 5 * time.Second
 func (a *App) solver() schedule.Solver {
 	last := time.Now()
 	progress := func(variant string, positions int) {
-		text := textSolving.Format(a.Lang, variant, positions)
+		text := textSolving.Format(a.Lang, variant, positions, schedule.MaxPositions)
 		a.Progress(text)
 		if !CanRedraw(a.ErrOut) && time.Since(last) >= solvingLogGap {
 			fmt.Fprintln(a.ErrOut, "lockstep:", text)
@@ -42,11 +40,11 @@ func (a *App) judgePuzzle(ctx context.Context, sc *script.Scenario) (_ *schedule
 	solver, lib := a.solver(), library.New(sc)
 	lib.PuzzleCache = solver.Cache
 	solution, refused := lib.Solve(ctx, solver.Progress)
-	if refused == nil || ctx.Err() != nil || errors.Is(refused, realdb.ErrServer) || errors.Is(refused, schedule.ErrUnsure) {
+	if !schedule.OtherSearchMayPass(ctx, refused) {
 		return solution, nil, refused
 	}
 	solution, err := solver.Verdicts(ctx, sc)
-	if _, refusedToo := errors.AsType[script.Errors](err); refusedToo {
+	if schedule.OtherSearchMayPass(ctx, err) { // both have met a limit
 		return nil, nil, refused
 	}
 	return solution, strings.Split("notice: it has verdicts, but nobody can play it: "+refused.Error(), "\n"), err

@@ -32,7 +32,11 @@ func RefusedInDraft(d *script.Draft) script.Errors {
 	for _, v := range d.SQL() {
 		p := &plan{params: v.Params}
 		schema, statements := slicex.Map(v.Schema, p.statement), slicex.Map(v.Statements, p.statement)
-		e.store, e.refusals = v.Store, append(e.refusals, testbed.Review(v.Store, schema, statements)...)
+		refusals := testbed.Review(v.Store, schema, statements)
+		if slices.ContainsFunc(refusals, func(r *simsql.Refusal) bool { return r.Inexact }) {
+			e.store = cmp.Or(e.store, v.Store)
+		}
+		e.refusals = append(e.refusals, refusals...)
 	}
 	return e.withServer()
 }

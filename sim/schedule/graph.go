@@ -21,6 +21,12 @@ type views struct {
 	list[view]
 	next    [][]int
 	columns list[column]
+	rows    list[row]
+}
+
+// addColumn returns the index of a column. Its key has the numbers of its rows, which are much shorter than their texts.
+func (v *views) addColumn(c column) int {
+	return v.columns.addAs(keyOf(append(slicex.Map(c.Done, v.rows.add), c.Refused, c.Damage)), c)
 }
 
 // views follows every way through the nodes. It needs no runs, because the edges have all that a move changes.
@@ -30,12 +36,12 @@ func (s *search) views() (*views, error) {
 		at.Node = e.to
 		for i, edits := range e.edits {
 			if len(edits) > 0 {
-				at.Columns[i] = v.columns.add(v.columns.values[at.Columns[i]].after(edits))
+				at.Columns[i] = v.addColumn(v.columns.values[at.Columns[i]].after(edits))
 			}
 		}
 		return v.add(at)
 	}
-	v.columns.add(column{})
+	v.addColumn(column{})
 	follow(view{}, edge{0, s.nodes[0].edits})
 	for i := 0; i < len(v.values); i++ {
 		if len(v.values) > maxBoards {
@@ -66,9 +72,13 @@ func (s *search) graph() (g puzzle.Graph, err error) {
 	rows, columns := list[puzzle.Row]{}, list[puzzle.Column]{}
 	servers, stores := list[puzzle.Store]{}, list[[]int]{}
 	plans, wins := [2][]i18n.Text{v.plan(0), v.plan(1)}, s.wins()
+	storesOf := map[*node]int{}
 	for i, at := range v.values {
 		n := s.nodes[at.Node]
-		p := puzzle.Position{Stores: stores.add(slicex.Map(n.Stores, servers.add)), Won: wins[at.Node], Next: v.next[i]}
+		if _, known := storesOf[n]; !known {
+			storesOf[n] = stores.add(slicex.Map(n.Stores, servers.add))
+		}
+		p := puzzle.Position{Stores: storesOf[n], Won: wins[at.Node], Next: v.next[i]}
 		for client, plan := range plans {
 			from, c := v.column(i, client), puzzle.Column{State: n.States[client], Next: puzzle.None}
 			if n.won {
@@ -190,15 +200,21 @@ func keyOf(value any) string {
 }
 
 func (l *list[T]) add(value T) int {
-	var key any = value
-	if !reflect.TypeFor[T]().Comparable() {
-		key = keyOf(value)
+	if reflect.TypeFor[T]().Comparable() {
+		return l.addAs(value, value)
 	}
-	if _, known := l.index[key]; !known {
+	return l.addAs(keyOf(value), value)
+}
+
+// addAs is like add, with a key that is equal only for equal values.
+func (l *list[T]) addAs(key any, value T) int {
+	i, known := l.index[key]
+	if !known {
 		if l.index == nil {
 			l.index = map[any]int{}
 		}
-		l.index[key], l.values = len(l.values), append(l.values, value)
+		i = len(l.values)
+		l.index[key], l.values = i, append(l.values, value)
 	}
-	return l.index[key]
+	return i
 }

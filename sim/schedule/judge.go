@@ -70,7 +70,10 @@ func (s solving) judge(ctx context.Context, v SolvedVariant) (found verdict, err
 	}
 	if s.quick || err == nil && last.win == nil && v.waits {
 		last = s.newSearch(v.with(extraMoves))
-		last.verdictOnly, last.deep, last.observe = true, s.quick, found.observer(v.Board)
+		last.mode, last.observe = shortestWin, found.observer(v.Board)
+		if s.quick {
+			last.mode = anyWin
+		}
 		err = last.run(ctx)
 	}
 	switch {
@@ -89,14 +92,18 @@ func (s solving) judge(ctx context.Context, v SolvedVariant) (found verdict, err
 	return found, err
 }
 
-// ErrUnsure is wrapped by the refusal of a variant that could wrongly seem to hold. On a real server, the reason can
-// depend on chance, so a caller must not search the file again in the hope of a verdict.
-var ErrUnsure = errors.New("the variant could wrongly seem to hold")
-
-// unsureError is a refusal that wraps [ErrUnsure].
+// unsureError is the refusal of a variant that could wrongly seem to hold.
 type unsureError struct{ error }
 
-func (e unsureError) Unwrap() []error { return []error{e.error, ErrUnsure} }
+func (e unsureError) Unwrap() error { return e.error }
+
+// OtherSearchMayPass reports whether it is safe to try [Solver.Verdicts] after an error of [Solver.Solve], or the other
+// way round. The two can meet different limits. But if a variant could wrongly seem to hold, the reason can depend on
+// chance on a real server, and a second search could miss it.
+func OtherSearchMayPass(ctx context.Context, err error) bool {
+	_, unsure := errors.AsType[unsureError](err)
+	return err != nil && !unsure && !isFatal(ctx, err)
+}
 
 // refuse returns a refusal at a variant. The first two operands of its format are that variant and the goal.
 func (s solving) refuse(v SolvedVariant, format string, args ...any) error {
@@ -139,7 +146,8 @@ func (s solving) checkNoWin(ctx context.Context, v SolvedVariant, longest time.D
 // checkClock refuses a board without a win that depends on a real server's clock, which no move advances.
 func (s solving) checkClock(ctx context.Context, v SolvedVariant, seen *sightings) error {
 	if seen.needsRealTime.ID() != "" {
-		return s.refuse(v, "variant %s could wrongly seem to keep %s, because it compares times or sets a timer: %v",
+		return s.refuse(v, "variant %s could wrongly seem to keep %s, because it compares times, has one in a key, or sets a timer: "+
+			"%v. If the race does not depend on the time, write fixed times in place of now()",
 			seen.needsRealTime.Args()[0])
 	}
 	if v.tape == nil {
@@ -150,7 +158,7 @@ func (s solving) checkClock(ctx context.Context, v SolvedVariant, seen *sighting
 	if slower.tape == nil {
 		return nil
 	}
-	slower.verdictOnly, slower.observe = true, seen.observer(v.Board)
+	slower.mode, slower.observe = shortestWin, seen.observer(v.Board)
 	if err := slower.run(ctx); err != nil {
 		return cannotRun(ctx, s.sc, v.Board, err)
 	}

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"errors"
+	"fmt"
 	"maps"
 	"runtime"
 	"slices"
@@ -22,7 +22,7 @@ import (
 
 // The limits of one search.
 const (
-	maxPositions = 5000
+	MaxPositions = 5000
 	maxEvents    = 3_000_000 // in all runs, which bounds its time if waits are full of renewals
 	maxBoards    = 50_000    // in its graph, which has a position again for each history that shows
 )
@@ -34,7 +34,7 @@ const batch, deepBatch = 64, 4
 // searchMemory is how many bytes of garbage a search may keep.
 const searchMemory = 256 << 20
 
-var errTooLarge = errors.New("it is too large: the limit is 5,000 positions, or fewer if their runs are long")
+var errTooLarge = fmt.Errorf("it is too large: the limit is %d positions, or fewer if their runs are long", MaxPositions)
 
 // node is a position with what it shows.
 type node struct {
@@ -52,15 +52,27 @@ type edge struct {
 	edits [2][]edit
 }
 
+// mode says what a search is for.
+type mode int
+
+const (
+	wholeGraph  mode = iota // it tries every move in every position, and words each position
+	oneGame                 // like wholeGraph, but it plays only the moves of [search.game]
+	shortestWin             // it words no position, and ends at the first win
+	anyWin                  // like shortestWin, but it goes on from the latest nodes, which finds a win sooner
+)
+
+// endsAtWin reports whether a search needs only a verdict.
+func (m mode) endsAtWin() bool { return m == shortestWin || m == anyWin }
+
 // search holds the positions of a board. Set the fields of the first group, and call run.
 type search struct {
 	*Board
-	verdictOnly bool               // it words no position, and ends at the first win
-	deep        bool               // with verdictOnly: it goes on from the latest nodes, which finds a win sooner, but not the shortest
-	only        *string            // unless nil, it plays just these moves
-	limit       int                // of positions
-	progress    func(added int)    // unless nil, it is told of each batch
-	observe     func(*trace.Trace) // unless nil, it gets each run
+	mode     mode
+	game     string             // the moves of [oneGame]
+	limit    int                // of positions
+	progress func(added int)    // unless nil, it is told of each batch
+	observe  func(*trace.Trace) // unless nil, it gets each run
 
 	moves  []puzzle.Move
 	nodes  []*node
@@ -74,7 +86,7 @@ type search struct {
 // Search tries every move in every position, on all processors, which can take some seconds.
 func (b *Board) Search(ctx context.Context) (puzzle.Graph, error) {
 	defer garbage.CollectRarely(searchMemory)()
-	return (&search{Board: b, limit: maxPositions}).runForGraph(ctx)
+	return (&search{Board: b, limit: MaxPositions}).runForGraph(ctx)
 }
 
 func (s *search) runForGraph(ctx context.Context) (puzzle.Graph, error) {
@@ -102,7 +114,7 @@ func (b *Board) opening(ctx context.Context) (*position, error) {
 	return p, nil
 }
 
-// run goes breadth first unless it is deep, so that each node is reached by a shortest list of moves.
+// run goes breadth first unless any win will do, so that each node is reached by a shortest list of moves.
 func (s *search) run(ctx context.Context) error {
 	p, err := s.opening(ctx)
 	if err != nil {
@@ -114,7 +126,7 @@ func (s *search) run(ctx context.Context) error {
 	}
 	s.moves, s.index = s.Moves(), map[identity]int{}
 	s.add(first)
-	for len(s.open) > 0 && !(s.verdictOnly && s.win != nil) {
+	for len(s.open) > 0 && !(s.mode.endsAtWin() && s.win != nil) {
 		if len(s.nodes) > s.limit || s.events > maxEvents {
 			return errTooLarge
 		}
@@ -131,7 +143,7 @@ func (s *search) run(ctx context.Context) error {
 		if err != nil { // only now, so that the observer has seen all runs that have succeeded
 			return err
 		}
-		if s.deep { // it goes on with the first move of the first node, so that a win has few needless waits
+		if s.mode == anyWin { // it goes on with the first move of the first node, so that a win has few needless waits
 			slices.Reverse(s.open[waiting:])
 		}
 		if s.progress != nil {
@@ -143,7 +155,7 @@ func (s *search) run(ctx context.Context) error {
 
 // nextBatch takes the nodes to expand next from the open ones.
 func (s *search) nextBatch() (nodes []int) {
-	if s.deep {
+	if s.mode == anyWin {
 		first := max(len(s.open)-deepBatch, 0)
 		nodes, s.open = slices.Clone(s.open[first:]), s.open[:first]
 		slices.Reverse(nodes)
@@ -181,10 +193,10 @@ func (s *search) successors(ctx context.Context, from *node) ([]*node, error) {
 		return nodes, nil
 	}
 	for i, m := range s.moves {
-		if s.verdictOnly && from.moves == "" && m.Key == puzzle.StepB && s.isSymmetric() {
+		if s.mode.endsAtWin() && from.moves == "" && m.Key == puzzle.StepB && s.isSymmetric() {
 			continue
 		}
-		if s.only != nil && !strings.HasPrefix(*s.only, from.moves+m.Key) {
+		if s.mode == oneGame && !strings.HasPrefix(s.game, from.moves+m.Key) {
 			continue
 		}
 		q, err := from.move(ctx, m.Key)
@@ -218,7 +230,7 @@ func (s *search) node(p *position, since time.Duration) (n *node, err error) {
 	for _, lock := range slices.Sorted(maps.Keys(w.Truth)) {
 		n.owners += w.Truth[lock].Owner
 	}
-	if !s.verdictOnly {
+	if !s.mode.endsAtWin() {
 		n.shown = p.describe(&w)
 		n.edits, err = p.edits(since)
 	}

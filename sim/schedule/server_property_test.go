@@ -188,7 +188,7 @@ func checkHistories(t *testing.T, server *realdb.Server, text string) (saved int
 			t.Fatal(err, "\n", text)
 		}
 		boards[0].tape = tape
-		s := &search{Board: boards[0], limit: maxPositions}
+		s := &search{Board: boards[0], limit: MaxPositions}
 		g, err := s.runForGraph(t.Context())
 		return s, g, err
 	}

@@ -35,6 +35,28 @@ func TestOnServer_postgres(t *testing.T) {
 	pg := realserver.Postgres(t, "fsync=off")
 	ctx, server := connect(t, pg.DSN())
 	testVerdictsOn(ctx, t, "postgres", "gen_random_uuid()", "now()", "random()")
+	t.Run("computed name of a timeout", func(t *testing.T) {
+		s, err := Solver{}.Solve(ctx, parse(t, strings.Replace(jobs("postgres", "SELECT set_config('lock' || '_' || 'timeout', '5s', false); "+
+			"SELECT pg_advisory_lock(1) or-continue; n = SELECT count(*) FROM runs; if n = 0 INSERT INTO runs VALUES (1)"),
+			"moves: order", "moves: freeze", 1)))
+		if err != nil || s.Variants[1].Win == "" {
+			t.Error(s, err)
+		}
+	})
+	t.Run("custom setting of an earlier run", func(t *testing.T) {
+		s, err := Solver{}.Solve(ctx, parse(t, jobs("postgres", "n = UPDATE jobs SET taken = 1 WHERE taken = 0; "+
+			"if n = 1 SET app.tenant = '1'; INSERT INTO runs SELECT 1 FROM generate_series(1, 2) "+
+			"WHERE $i = 1 AND current_setting('app.tenant', true) IS NULL")))
+		if err != nil || s.Variants[1].Win == "" {
+			t.Error(s, err)
+		}
+	})
+	t.Run("the present as a text", func(t *testing.T) {
+		_, err := Solver{}.Solve(ctx, parse(t, jobs("postgres", "SELECT 1 WHERE '2001-01-01' < 'now'::timestamp; "+claim)))
+		if err == nil || !strings.Contains(err.Error(), "compares times") {
+			t.Error(err)
+		}
+	})
 	t.Run("falls back", func(t *testing.T) { testFallBack(ctx, t) })
 	t.Run("cache", func(t *testing.T) { testCacheOn(ctx, t, pg.DSN()) })
 	t.Run("keeps the server", func(t *testing.T) {
@@ -68,7 +90,7 @@ func testOnMySQL(t *testing.T, url string) {
 	testVerdictsOn(ctx, t, "mysql", "UUID()", "NOW(6)", "RAND()")
 	t.Run("one second", func(t *testing.T) {
 		_, err := Solver{}.Solve(ctx, parse(t, jobs("mysql", "n = UPDATE jobs SET changed = NOW(); if n = 1 INSERT INTO runs VALUES (1)")))
-		if !errors.Is(err, ErrUnsure) || !strings.Contains(err.Error(), "only while NOW() stays within one second") {
+		if err == nil || OtherSearchMayPass(ctx, err) || !strings.Contains(err.Error(), "only while NOW() stays within one second") {
 			t.Errorf("got %v", err)
 		}
 	})
@@ -77,9 +99,11 @@ func testOnMySQL(t *testing.T, url string) {
 		if err != nil || s.Variants[1].Win != "" {
 			t.Error(s, err)
 		}
-		_, err = Solver{}.Solve(ctx, parse(t, jobs("mysql", "LOCK TABLES runs WRITE; INSERT INTO runs VALUES (1), (1)")))
-		if err == nil || !strings.Contains(err.Error(), "end with UNLOCK TABLES") {
-			t.Errorf("without an unlock: %v", err)
+		for _, end := range []string{"", "; fail", "; if n = 0 UNLOCK TABLES", "; if n = 0 exit"} {
+			_, err = Solver{}.Solve(ctx, parse(t, jobs("mysql", "LOCK TABLES runs WRITE; n = INSERT INTO runs VALUES (1), (1)"+end)))
+			if err == nil || !strings.Contains(err.Error(), "end with UNLOCK TABLES") {
+				t.Errorf("with %q in place of an unlock: %v", end, err)
+			}
 		}
 	})
 }
@@ -88,6 +112,12 @@ func testOnMySQL(t *testing.T, url string) {
 func testVerdictsOn(ctx context.Context, t *testing.T, store, uuid, now, random string) {
 	const run = "; if n = 1 INSERT INTO runs VALUES (1)"
 	const holds = "fix false ."
+	t.Run("date in a key", func(t *testing.T) {
+		file := jobs(store, "n = INSERT INTO days VALUES (CURRENT_DATE)"+run) + "sql CREATE TABLE days (day DATE PRIMARY KEY)"
+		if _, err := (Solver{}).Solve(ctx, parse(t, file)); err == nil || !strings.Contains(err.Error(), "has one in a key") {
+			t.Error(err)
+		}
+	})
 	stamp := "UPDATE jobs SET changed = " + now + "; "
 	for name, c := range map[string]struct{ fix, want string }{
 		"claim":       {claim, holds},
@@ -104,11 +134,14 @@ func testVerdictsOn(ctx context.Context, t *testing.T, store, uuid, now, random 
 			stamp + "SELECT count(*) FROM jobs a, jobs b WHERE a.changed > b.changed + INTERVAL '1' SECOND; " + claim, "compares times",
 		},
 		"read time compared": {stamp + "at = SELECT changed FROM jobs; SELECT 1 WHERE '2001-01-01' < $at; " + claim, "compares times"},
-		"wrong type":         {"n = SELECT count(*) FROM runs; if n = 1 INSERT INTO runs VALUES ('abc'); " + claim, "the database answers"},
-		"too few columns":    {"a, b = SELECT job FROM runs WHERE job = 7; " + claim, "nothing sets b"},
-		"placeholder":        {"SELECT 1 FROM jobs WHERE id IN (?); " + claim, "in place of ?"},
-		"random number":      {"SELECT 1 FROM jobs WHERE " + random + " < 0; " + claim, "gives another result each time"},
-		"unrepeatable":       {"UPDATE jobs SET token = md5(CONCAT(" + uuid + ")); " + claim, "do not always give the same result: the tables differ"},
+		"read times compared by the client": {
+			stamp + "a = SELECT changed FROM jobs; b = SELECT changed FROM jobs; if a != $b stop; " + claim, "compares times",
+		},
+		"wrong type":      {"n = SELECT count(*) FROM runs; if n = 1 INSERT INTO runs VALUES ('abc'); " + claim, "the database answers"},
+		"too few columns": {"a, b = SELECT job FROM runs WHERE job = 7; " + claim, "nothing sets b"},
+		"placeholder":     {"SELECT 1 FROM jobs WHERE id IN (?); " + claim, "in place of ?"},
+		"random number":   {"SELECT 1 FROM jobs WHERE " + random + " < 0; " + claim, "gives another result each time"},
+		"unrepeatable":    {"UPDATE jobs SET token = md5(CONCAT(" + uuid + ")); " + claim, "do not always give the same result: the tables differ"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, err := Solver{}.Solve(ctx, parse(t, jobs(store, c.fix)))

@@ -136,7 +136,7 @@ func (s solving) searchAll(ctx context.Context, variants []SolvedVariant) (found
 	for i, v := range variants {
 		again := s.newSearch(v.with(found.Extra))
 		if s.quick {
-			again.only = &verdicts[i].win
+			again.mode, again.game = oneGame, verdicts[i].win
 		}
 		if found.Graphs[i], err = again.runForGraph(ctx); err != nil {
 			return found, cannotRun(ctx, s.sc, v.Board, err)
@@ -147,7 +147,7 @@ func (s solving) searchAll(ctx context.Context, variants []SolvedVariant) (found
 
 func (s solving) newSearch(b *Board) *search {
 	tried := 0
-	return &search{Board: b, limit: maxPositions, progress: func(added int) {
+	return &search{Board: b, limit: MaxPositions, progress: func(added int) {
 		tried += added
 		if s.Progress != nil {
 			s.Progress(b.Variant, tried)

@@ -81,9 +81,7 @@ func (x *Testbed) openOwn(proc *kernel.Process) (simsql.Database, error) {
 		return x.SQL.Open(realdb.Config{
 			File:      realdb.File{Schema: x.SQL.Schema, Rules: all[:rules], Steps: all[rules:]},
 			Isolation: level, After: x.timers(proc), Outside: x.k.Outside, Fail: x.k.Fail,
-			Unsure: func(why trace.Fact) {
-				x.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindNote, Fact: trace.NewFact("may-not-repeat", why)})
-			},
+			Unsure: func(why trace.Fact) { x.doubt(proc, why) },
 		})
 	}
 	if x.cfg.isolation == serializable {
@@ -91,6 +89,11 @@ func (x *Testbed) openOwn(proc *kernel.Process) (simsql.Database, error) {
 	}
 	kind := dialects[x.SQL.Store].Kind()
 	return rowstore.New(rowstore.Config{Kind: kind, After: x.timers(proc), Isolation: level, Exact: true}), nil
+}
+
+// doubt records why the result of a run on a real server is not certain.
+func (x *Testbed) doubt(proc *kernel.Process, why trace.Fact) {
+	x.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindNote, Fact: trace.NewFact("may-not-repeat", why)})
 }
 
 // checkUnlocksTables refuses a client that writes under MySQL's LOCK TABLES, and keeps that lock to the end. No rule
@@ -102,17 +105,23 @@ func (s Setup) checkUnlocksTables() error {
 	for _, r := range s.Roles {
 		var locking, unseen *simsql.Statement
 		for _, step := range r.Steps {
-			switch verb := step.Verb.Name; {
-			case verb == "LOCK":
+			switch step.Verb.Name {
+			case "LOCK":
 				locking = &step.SQL
-			case verb == "UNLOCK", step.Verb.Has(verbs.Ends):
-				locking, unseen = nil, nil
-			case step.Verb.Has(verbs.SQL) && verb != "SELECT" && locking != nil:
-				unseen = locking
+			case "UNLOCK", verbs.Exit.Name, verbs.Crash.Name:
+				if step.If == nil {
+					locking, unseen = nil, nil
+				}
+			case "SELECT", "SHOW", "SET", "COMMIT", "ROLLBACK":
+			default:
+				if step.Verb.Has(verbs.SQL) && locking != nil {
+					unseen = locking
+				}
 			}
 		}
 		if unseen != nil {
-			return simsql.Locate(*unseen, &simsql.Refusal{Why: "no rule can read a table while it is locked: end with UNLOCK TABLES"})
+			why := `no rule can read a table while it is locked: end with UNLOCK TABLES, without an "if"`
+			return simsql.Locate(*unseen, &simsql.Refusal{Why: why})
 		}
 	}
 	return nil

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -112,6 +113,9 @@ func (c *Client) holdsTrue(s *Step) bool {
 		return (left == nil) == (op == verbs.IsNull)
 	}
 	right := c.valueOf(s.If.Value)
+	if realdb.IsMaskedTime(left) || realdb.IsMaskedTime(right) {
+		c.x.doubt(c.Proc, trace.NewFact("unsure-clock", c.x.SQL.Store))
+	}
 	switch a, b := asNumber(left), asNumber(right); {
 	case left == nil || right == nil:
 		return false

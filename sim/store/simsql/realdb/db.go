@@ -161,7 +161,11 @@ func (db *DB) Prepare(st simsql.Statement) error {
 		return err
 	}
 	db.file.learn(st.Text)
-	return db.observe(st).Err
+	err := db.observe(st).Err
+	if state(err) != "" {
+		return rejected(err)
+	}
+	return err
 }
 
 // Query implements simsql.Database. While a session has locked a table against reads, it repeats its last answer.
@@ -215,7 +219,12 @@ func (db *DB) table(name string) table {
 	return db.tables[slices.IndexFunc(db.tables, func(t table) bool { return t.name == name })]
 }
 
+// listTables also finds out whether one of them is not transactional.
 func (db *DB) listTables() {
+	if db.dialect.untransactional != "" && !db.anyStatementShows {
+		untransactional, _ := db.run(db.observer, db.dialect.untransactional)
+		db.anyStatementShows = len(untransactional) > 0
+	}
 	columns, _ := db.run(db.observer, db.dialect.columns)
 	db.tables = []table{}
 	for _, c := range columns {

@@ -13,14 +13,16 @@ import (
 // file is what a run knows in advance about its statements.
 type file struct {
 	routines    []string // the statements that create functions, procedures and triggers
-	timeouts    bool     // a statement names a timeout
+	timeouts    bool     // a statement names a timeout, or may compute its name
 	definitions []string // those with which clients create or remove something, listed again each time they run
 }
 
 // Patterns for the texts of statements, which include the bodies of routines.
 var (
-	namesTimeout = regexp.MustCompile(`(?i)_timeout\b`)
+	namesTimeout = regexp.MustCompile(`(?i)_timeout\b|\bset_config\b`)
 	migrates     = regexp.MustCompile(`(?i)\s(CREATE|ALTER|DROP)\s`)
+	// presentAsText matches PostgreSQL's literals for the present.
+	presentAsText = regexp.MustCompile(`(?i)'now'|'(today|tomorrow|yesterday)'\s*::|\b(DATE|TIMESTAMP\w*)\s*'(today|tomorrow|yesterday)'`)
 	// realTimer matches the timers that are not kept in virtual time.
 	realTimer = regexp.MustCompile(`(?i)\b((deadlock|transaction|wait|idle_\w+)_timeout|max_(execution|statement)_time|WAIT \d+)\b`)
 )
@@ -140,7 +142,7 @@ func withPlaceholderHint(st simsql.Statement, r *simsql.Refusal) *simsql.Refusal
 
 // noteVolatile notes where a statement depends on real time or on chance.
 func (db *DB) noteVolatile(st simsql.Statement) {
-	if sqltext.ComparesClock(st.Text) {
+	if sqltext.ComparesClock(st.Text) || db.dialect == &postgres && presentAsText.MatchString(st.Text) {
 		db.note(trace.NewFact("unsure-clock", db.dialect.store))
 	} else if name := volatile.FindString(sqltext.Outline(st.Text)); name != "" {
 		db.note(trace.NewFact("unsure-function", strings.ToLower(strings.Replace(name, " (", "()", 1))))

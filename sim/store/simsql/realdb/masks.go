@@ -28,7 +28,8 @@ func (m masked) String() string {
 	return "‹uuid›"
 }
 
-func isMaskedTime(v driver.Value) bool {
+// IsMaskedTime reports whether a value is a time that the server has made up for a [Tape].
+func IsMaskedTime(v driver.Value) bool {
 	m, isMasked := v.(masked)
 	return isMasked && m.isTime
 }
@@ -41,10 +42,11 @@ type masks struct {
 }
 
 var (
-	dollarQuotes = regexp.MustCompile(`\$(?:[A-Za-z_]\w*)?\$`)
+	dollarQuotes = regexp.MustCompile(sqltext.DollarQuote)
 	chance       = regexp.MustCompile(`\b(RAND|RANDOM\w*) \(|\bTABLESAMPLE\b`)
 	// timeValue captures the date, the hour with the minute, and the seconds without the last zeros of their fraction.
 	timeValue = regexp.MustCompile(`^(\d{4}-\d\d-\d\d) (\d\d:\d\d)(:\d\d(?:\.\d*[1-9])?)\.?0*(?:[-+][\d:]+)?$`)
+	dateValue = regexp.MustCompile(`\d{4}-\d\d-\d\d`)
 	uuidValue = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
 )
 
@@ -94,6 +96,12 @@ func (m masks) hideValue(v driver.Value) driver.Value {
 func (m masks) spells(date, minute, seconds string) bool {
 	timeOfDay := minute + strings.TrimSuffix(seconds, ":00")
 	return strings.Contains(m.text, date) && (timeOfDay == "00:00" || strings.Contains(m.text, timeOfDay))
+}
+
+// hasUnspeltDate reports whether a value contains a date that is not in the file, and so has come from the clock.
+func (m masks) hasUnspeltDate(v driver.Value) bool {
+	text, _ := v.(string)
+	return !strings.Contains(m.text, dateValue.FindString(text))
 }
 
 func (m masks) hideRow(row []driver.Value) []driver.Value { return slicex.Map(row, m.hideValue) }

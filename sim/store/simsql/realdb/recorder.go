@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/base/memo"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
@@ -68,11 +69,7 @@ func (t *Tape) newRecorder(ctx context.Context, cfg Config) (*recorder, error) {
 func (r *recorder) createTables() error {
 	r.pinClock(r.db.observer, "")
 	for _, st := range r.file.Schema {
-		err := r.db.Prepare(st)
-		if state(err) != "" {
-			err = rejected(err)
-		}
-		if err != nil {
+		if err := r.db.Prepare(st); err != nil {
 			return simsql.Locate(st, err)
 		}
 	}
@@ -91,7 +88,13 @@ func (r *recorder) close() {
 
 // start returns the first frame of a new track, and finds the track's traits.
 func (r *recorder) start() (*frame, error) {
-	r.setTraits(traits{simple: r.db.isSimple(r.file), volatile: r.masks.needed, onPostgres: r.db.dialect == &postgres})
+	file := r.file // the track outlasts r
+	r.setTraits(traits{
+		simple: r.db.isSimple(file), volatile: r.masks.needed, onPostgres: r.db.dialect == &postgres,
+		dependsOnTime: memo.Of(func(stamped string) bool {
+			return dependsOnTime(file, strings.FieldsFunc(stamped, func(c rune) bool { return c == '\n' }))
+		}),
+	})
 	r.looking = true
 	return r.newFrame(input{})
 }
@@ -276,7 +279,7 @@ func (r *recorder) look() *view {
 			r.data.answers[keyOf(rule)] = r.db.Query(rule)
 		}
 		r.data.observed = maps.Clone(r.db.answers)
-		if r.masks.needed && dependsOnTime(r.file, r.stampedColumns()) {
+		if r.masks.needed && r.traits.dependsOnTime(strings.Join(r.stampedColumns(), "\n")) {
 			r.doubtClock()
 		}
 	}
@@ -322,12 +325,12 @@ func (r *recorder) rows() []simsql.Row {
 	return rows
 }
 
-// stampedColumns returns the columns in which r.data has a time of the run.
+// stampedColumns returns the columns in which r.data has a time of the run, or its date.
 func (r *recorder) stampedColumns() (stamped []string) {
 	for _, row := range r.data.rows {
 		t, values := r.db.table(row.Table), slices.Concat(row.Key, row.Values)
 		for i, column := range slices.Concat(t.key, t.values) {
-			if i < len(values) && isMaskedTime(values[i]) {
+			if i < len(values) && (IsMaskedTime(values[i]) || r.masks.hasUnspeltDate(values[i])) {
 				stamped = append(stamped, unquoted(column))
 			}
 		}

@@ -23,6 +23,7 @@ type session struct {
 	open, aborted bool // its transaction
 	// configured means that it may have run a statement whose effect may outlast a transaction, such as SET.
 	configured bool
+	spoilt     bool  // a later session on its connection could notice what it has run
 	began      int64 // the version of the data at the start of its transaction
 	changed    bool  // its transaction may have changed data
 	cancelled  bool  // a virtual timer has ended its last statement
@@ -102,6 +103,8 @@ func (s *session) Do(st simsql.Statement, done func(simsql.Answer)) {
 	s.cancelled = false
 	if !ordinary.MatchString(outline) && !controls(outline) || configures.MatchString(outline) || len(db.file.called(st.Text)) > 0 {
 		s.configured = true
+		// Even DISCARD ALL leaves a custom setting of PostgreSQL defined.
+		s.spoilt = s.spoilt || db.dialect != &postgres || !simpleOther.MatchString(outline)
 	}
 	s.send(r)
 }
@@ -245,8 +248,8 @@ func (s *session) poll() bool {
 // release frees the session's locks, and keeps its connection for another session if that would notice no difference.
 func (s *session) release() {
 	db, reset := s.db, s.db.dialect.reset
-	spoilt := db.dialect.store == "mysql" && (s.configured || db.file.routines != nil) // a trigger can set variables
-	if spoilt {
+	spoilt := s.spoilt || db.file.routines != nil // a trigger can set variables
+	if spoilt && db.dialect != &postgres {
 		reset = append(slices.Clip(reset), "UNLOCK TABLES")
 	}
 	if _, ok := db.run(s.link, reset...); ok && !spoilt {

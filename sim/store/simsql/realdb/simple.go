@@ -17,6 +17,8 @@ type traits struct {
 	simple bool
 	// volatile means that the file calls a function such as now(). On PostgreSQL, that is the time of BEGIN.
 	volatile, onPostgres bool
+	// dependsOnTime is the function [dependsOnTime] for the file, with a cache. It takes a column on each line.
+	dependsOnTime func(stamped string) bool
 }
 
 const simpleLevel = `ISOLATION LEVEL (READ COMMITTED|REPEATABLE READ)`
@@ -66,12 +68,10 @@ func (db *DB) isSimple(f File) bool {
 			return false
 		}
 	}
-	if db.dialect.untransactional != "" {
-		if tables, ok := db.run(db.observer, db.dialect.untransactional); !ok || len(tables) > 0 {
-			return false
-		}
-	}
 	db.listTables()
+	if db.anyStatementShows {
+		return false
+	}
 	isOther := func(st simsql.Statement) bool { return !isSimpleStep(st.Text, db.tables) }
 	return !slices.ContainsFunc(slices.Concat(f.Rules, f.Steps), isOther)
 }

@@ -15,11 +15,11 @@ import (
 
 // dependsOnTimeArgument reports whether a statement does more than store a time that its client has read.
 func dependsOnTimeArgument(st simsql.Statement) bool {
-	if !slices.ContainsFunc(st.Args, isMaskedTime) {
+	if !slices.ContainsFunc(st.Args, IsMaskedTime) {
 		return false
 	}
 	return dependsOnClock(sqltext.Replace(st.Text, false, func(n int) string {
-		if isMaskedTime(st.Args[n]) {
+		if IsMaskedTime(st.Args[n]) {
 			return "now()"
 		}
 		return "0"
@@ -34,22 +34,53 @@ func dependsOnTime(f File, stamped []string) bool {
 		statements = append(statements, sqltext.Tokens(withBodies(st.Text)))
 	}
 	stamped = withAliases(stamped, slices.Concat(statements...))
-	shifts, sorts := false, false
+	var shifts, rounds, sorts, matches bool
 	for _, tokens := range statements {
-		text := asClock(tokens, stamped)
-		outline, isDefinition := sqltext.Outline(text), definesTable.MatchString(sqltext.Outline(text))
-		if isDefinition && definitionUsesClock(outline) || !isDefinition && dependsOnClock(text) {
+		text, written := asClock(tokens, stamped), sqltext.Outline(asClock(tokens, nil))
+		outline := sqltext.Outline(text)
+		if definesTable.MatchString(outline) {
+			if definitionUsesClock(outline) || inUniqueKey(tokens, stamped) {
+				return true
+			}
+		} else if dependsOnClock(text) || renamesColumns.MatchString(outline) && (len(stamped) > 0 || timeCall.MatchString(outline)) {
 			return true
 		}
 		shifts = shifts || strings.Contains(outline, " INTERVAL ") && timeCall.MatchString(outline)
+		rounds = rounds || coarseType.MatchString(written)
 		sorts = sorts || sortsBy(tokens, stamped)
+		matches = matches || len(stamped) > 0 && matchesRows.MatchString(outline)
 	}
-	return shifts && sorts // the present can overtake a time that has been moved ahead
+	// The present can overtake a time that has been moved ahead, and two rounded times may or may not be equal.
+	return shifts && sorts || rounds && (sorts || matches)
 }
 
-// sortsBy reports whether one of some columns follows an ORDER BY.
+// inUniqueKey reports whether a definition has one of some columns in a key that refuses equal values.
+func inUniqueKey(tokens []sqltext.Token, columns []string) bool {
+	isTable := slices.ContainsFunc(tokens[:min(len(tokens), 3)], func(t sqltext.Token) bool { return t.Is("TABLE") })
+	depth, isKey, hasColumn := 0, false, false
+	for i, t := range tokens {
+		switch {
+		case t.Is("("):
+			depth++
+		case t.Is(")"):
+			depth--
+		case t.Is(",") && isTable && tokens[0].Is("CREATE") && depth == 1: // the next column or constraint
+			isKey, hasColumn = false, false
+		case t.Is("UNIQUE"), t.Is("PRIMARY"), t.Is("EXCLUDE"):
+			isKey = true
+		case slices.Contains(columns, identifier(t)) && (i+1 == len(tokens) || !tokens[i+1].Is("IS")):
+			hasColumn = true
+		}
+		if isKey && hasColumn {
+			return true
+		}
+	}
+	return false
+}
+
+// sortsBy reports whether one of some columns follows an ORDER BY or a GROUP BY.
 func sortsBy(tokens []sqltext.Token, columns []string) bool {
-	order := slices.IndexFunc(tokens, func(t sqltext.Token) bool { return t.Is("ORDER") })
+	order := slices.IndexFunc(tokens, func(t sqltext.Token) bool { return t.Is("BY") })
 	return order >= 0 && slices.ContainsFunc(tokens[order:], func(t sqltext.Token) bool { return slices.Contains(columns, identifier(t)) })
 }
 
@@ -109,10 +140,16 @@ func ignoresElapsedTime(tokens []sqltext.Token, i int) bool {
 var (
 	definesTable = regexp.MustCompile(`^(CREATE|ALTER) (\w+ )?(TABLE|INDEX)\b`)
 	// timeCall matches a call that returns the present as a time or a date.
-	timeCall = regexp.MustCompile(`\b((NOW|SYSDATE|CURDATE|(CLOCK|STATEMENT|TRANSACTION)_TIMESTAMP) \( (\d )?\)|` +
+	timeCall = regexp.MustCompile(`\b((NOW|CURDATE|(CLOCK|STATEMENT|TRANSACTION)_TIMESTAMP) \( (\d )?\)|` +
 		`((CURRENT|UTC)_(DATE|TIMESTAMP)|LOCALTIMESTAMP)\b( \( (\d )?\))?)`)
-	// timeAsNumber matches the other ways to read the clock. Their results get no mask.
-	timeAsNumber = regexp.MustCompile(`\b(UNIX_TIMESTAMP|EPOCH|CURTIME|(CURRENT|UTC)_TIME|LOCALTIME|TIMEOFDAY|AGE \( \S+ \))( |$)`)
+	// coarseType matches a type that keeps only the date, or fewer digits of a second than PostgreSQL's usual six.
+	coarseType = regexp.MustCompile(`\bTIMESTAMP(TZ)? \( [0-5] \)|\bDATE\b`)
+	// matchesRows matches the ways to compare columns without naming them.
+	matchesRows = regexp.MustCompile(`\b(NATURAL|SELECT DISTINCT|UNION|INTERSECT|EXCEPT)\b`)
+	// renamesColumns matches a list of new names for a query's columns, under which a time could be compared unnoticed.
+	renamesColumns = regexp.MustCompile(`\) AS (\(|SELECT |NOT |MATERIALIZED |\w+ \( \D)`)
+	// timeAsNumber matches the other ways to read the clock. Their results get no mask, or ignore [recorder.pinClock].
+	timeAsNumber = regexp.MustCompile(`\b(SYSDATE|UNIX_TIMESTAMP|EPOCH|CURTIME|(CURRENT|UTC)_TIME|LOCALTIME|TIMEOFDAY|AGE \( \S+ \))( |$)`)
 )
 
 // clockWord stands for a [timeCall] among the words of an outline.
@@ -137,7 +174,8 @@ func dependsOnClock(statement string) bool {
 			computes = computes[:max(len(computes)-1, 0)]
 		case clockWord:
 			isOperand := words[i-1] == "-" || (words[i+1] == "-" || words[i+1] == "+") && words[i+2] != "INTERVAL"
-			if isOperand || slices.Contains(computes, true) {
+			isCut := words[i+1] == "::" && !strings.HasPrefix(words[i+2], "TIMESTAMP") && words[i+2] != "DATE"
+			if isOperand || isCut || slices.Contains(computes, true) {
 				return true
 			}
 		}
