@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/base/verbs"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -99,31 +100,50 @@ func lossBefore(t *trace.Trace, broken *trace.Event) *Loss {
 	}
 	last := LastOf(t, l.Client, broken.Step, RunsStep)
 	usesData := last != nil && last.Step > l.Event.Step
-	if isAboutData(broken) && (l.Taker == "" || !usesData && !isHalfDone(t, l.Client, broken.Step)) {
+	if isAboutData(broken) && (l.Taker == "" || !usesData && !isHalfDone(t, l.Client, broken)) {
 		return nil
 	}
 	world := t.At(l.Event.Step)
 	loser, _ := world.Actor(l.Client)
 	l.Frozen = l.Expired() && loser.State == trace.StatePaused
-	l.Watchdog = l.Frozen && hasWatchdog(t, l.Client)
+	l.Watchdog = l.Frozen && hasWatchdog(t, l)
 	return l
 }
 
-// isHalfDone reports whether a client has changed data by a step, and stands at another step on the data.
-func isHalfDone(t *trace.Trace, client string, step int) bool {
-	world := t.At(step)
+// isHalfDone reports whether a client has changed data before a violation, and stands at a write that could have
+// prevented it: one to a resource, to a table that the other client has read, or to the rows that break the rule.
+func isHalfDone(t *trace.Trace, client string, broken *trace.Event) bool {
+	world := t.At(broken.Step)
 	a, _ := world.Actor(client)
-	return a.Action != nil && verbs.Has(a.Action.Verb, verbs.SQL|verbs.Reads|verbs.Writes) &&
-		LastOf(t, client, step, ChangesData) != nil
+	if a.Action == nil || LastOf(t, client, broken.Step, ChangesData) == nil {
+		return false
+	}
+	next := a.Action
+	if !verbs.Has(next.Verb, verbs.SQL) || verbs.Is(next.Verb, verbs.Select) {
+		return verbs.Has(next.Verb, verbs.Writes)
+	}
+	names := func(table string) bool {
+		return slices.ContainsFunc(sqltext.Tokens(next.Args[0]), func(t sqltext.Token) bool { return t.Is(table) })
+	}
+	readsIt := func(e *trace.Event) bool { return Reads(e) && names(e.Request().Target) }
+	return LastOf(t, Client(broken), broken.Step, readsIt) != nil || next.Verb != "INSERT" && names(broken.Request().Target)
 }
 
-// hasWatchdog reports whether a client sends a renewal, although it has no step that does.
-func hasWatchdog(t *trace.Trace, client string) bool {
+// hasWatchdog reports whether a client sends a renewal of the lock that it loses, although it has no step that does.
+func hasWatchdog(t *trace.Trace, l *Loss) bool {
+	asks := func(e *trace.Event) bool {
+		return e.Actor == l.Client && isCall(e) && verbs.Has(e.Act().Verb, verbs.Asks|verbs.Wraps)
+	}
 	renews := func(e *trace.Event) bool {
 		return e.Kind == trace.KindSend && e.Request().Purpose == trace.PurposeRenew
 	}
 	byHand := func(e *trace.Event) bool { return isCall(e) && verbs.Has(e.Act().Verb, verbs.Renews) }
-	return LastOf(t, client, t.Len(), renews) != nil && LastOf(t, client, t.Len(), byHand) == nil
+	end := t.Len()
+	if next := Next(t, l.Event.Step, asks); next != nil {
+		end = next.Step
+	}
+	acquire, renewal := Last(t, l.Event.Step, asks), LastOf(t, l.Client, end, renews)
+	return acquire != nil && renewal != nil && renewal.Step > acquire.Step && LastOf(t, l.Client, end, byHand) == nil
 }
 
 // expiryOf returns the expiry that has ended a client's last grant up to a step.

@@ -45,9 +45,9 @@ func mistakeBefore(t *trace.Trace, write *trace.Event) Mistake {
 		return UnlocksEarly
 	case read == nil:
 	case isLastUnlock(t, unlock) && read.Step < unlock.Step && grantsAt(t, client, read.Step) > 0 &&
-		OtherBetween(t, unlock, attempt, changesTargetOf(read)) != nil:
+		OtherBetween(t, unlock, attempt, outdates(read)) != nil:
 		return UnlocksBetween
-	case unlockedAt(read) && OtherBetween(t, read, attempt, changesTargetOf(read)) != nil:
+	case unlockedAt(read) && OtherBetween(t, read, attempt, outdates(read)) != nil:
 		return ReadsBeforeLock
 	case read.Answer().Latest != "" && snapshot != nil && unlockedAt(snapshot):
 		return SnapshotBeforeLock
@@ -96,12 +96,10 @@ func isLastUnlock(t *trace.Trace, unlock *trace.Event) bool {
 	return unlock != nil && grantsAt(t, Client(unlock), unlock.Step) == 0
 }
 
-// changesTargetOf returns a test for the events that change a statement's table or its answer, or write a resource.
-func changesTargetOf(statement *trace.Event) func(*trace.Event) bool {
-	inTable := func(c trace.KeyChange) bool { return strings.EqualFold(c.Table, statement.Request().Target) }
-	outdates := func(o trace.Outdated) bool { return o.Msg == statement.Msg }
+// outdates returns a test for the events that change the answer to a read, or write a resource.
+func outdates(read *trace.Event) func(*trace.Event) bool {
+	isRead := func(o trace.Outdated) bool { return o.Msg == read.Msg }
 	return func(e *trace.Event) bool {
-		return ChangesData(e) &&
-			(e.Write != nil || slices.ContainsFunc(e.Changes, inTable) || slices.ContainsFunc(e.Outdates, outdates))
+		return ChangesData(e) && (e.Write != nil || slices.ContainsFunc(e.Outdates, isRead))
 	}
 }

@@ -2,6 +2,8 @@ package inspect
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -50,7 +52,7 @@ func SafeguardOf(t *trace.Trace) (s Safeguard) {
 		return fails(e) || stops(e) || skipsStatement(e) && lastSet(t, e.Actor, e.SkippedBy().Name, e.Step) != nil
 	}
 	comesTooLate := func(e *trace.Event) bool {
-		return changesNoRow(e) && OtherBetween(t, t.Event(1), e, changesTargetOf(e)) != nil
+		return changesNoRow(e) && OtherBetween(t, t.Event(1), e, changesTableOf(e)) != nil
 	}
 	last := cmp.Or(Last(t, t.Len(), isSetback), Last(t, t.Len(), comesTooLate), Last(t, t.Len(), waits))
 	if last == nil {
@@ -119,6 +121,12 @@ func skipsStatement(e *trace.Event) bool {
 
 func changesNoRow(e *trace.Event) bool {
 	return RunsStep(e) && e.Request().Purpose == trace.PurposeWrite && e.Answer().Rows && e.Answer().Count == 0
+}
+
+// changesTableOf returns a test for the events that change a row of a statement's table.
+func changesTableOf(statement *trace.Event) func(*trace.Event) bool {
+	inTable := func(c trace.KeyChange) bool { return strings.EqualFold(c.Table, statement.Request().Target) }
+	return func(e *trace.Event) bool { return ChangesData(e) && slices.ContainsFunc(e.Changes, inTable) }
 }
 
 // lastSet returns the return that has last set a client's variable.

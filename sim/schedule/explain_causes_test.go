@@ -49,6 +49,23 @@ var causeGames = map[string]struct{ file, steps, moves, want string }{
 	"a read of another table": {
 		jobsFile, "SELECT id FROM jobs; acquire; INSERT INTO payouts VALUES (1); release", "baaaabb", "",
 	},
+	"a read of another column": {
+		strings.Replace(jobsFile, "count(*) FROM payouts", "done FROM jobs", 1),
+		"SELECT id FROM jobs; acquire; UPDATE jobs SET done = done + 1; release", "baaaabb", "",
+	},
+	"a watchdog of a later lock": {
+		jobsFile, "acquire lease=5s; " + checkJob + payJob + "release; acquire; work 1m; release", "aabtbab",
+		"A was frozen before it had finished.",
+	},
+	"a lease that ends before a query": {
+		jobsFile, "acquire; INSERT INTO payouts VALUES (1); SELECT done FROM jobs; release", "aabtb", "",
+	},
+	"a lease that ends before an unrelated write": {
+		jobsFile, "acquire; INSERT INTO payouts VALUES (1); UPDATE jobs SET done = 1; release", "aabtb", "",
+	},
+	"a lease that ends before the write that restores the rule": {
+		jobsFile, "acquire; INSERT INTO payouts VALUES (1); DELETE FROM payouts; release", "aabtb", "A was frozen",
+	},
 	"a frozen watchdog": {
 		jobsFile, "acquire; " + checkJob + payJob + "release", "aabtbab",
 		"A was frozen, and its watchdog with it. Its lease ran out, and B took the lock.",
