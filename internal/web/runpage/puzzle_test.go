@@ -299,7 +299,7 @@ func patchedPuzzle(r reader) {
 	r.finds(diffShown, true)
 	g := puzzle.NewGame(first.Puzzle, right, winByB)
 	r.plays(g, kb.Enter)
-	r.sees("#narration", "The old attack failed.")
+	r.sees("#narration", "The same moves do not win.")
 	r.finds(diffShown, false)
 	r.Eval(`document.querySelector("#panel summary").focus()`, nil)
 	r.Press(kb.Enter)

@@ -54,7 +54,7 @@ func TestGame_Press(t *testing.T) {
 		{"show me from a dead end", 0, "b tab", "ab", TitleBroken, "verdict"},
 		{"the first lock cannot be called safe", 0, "s", "", TitleYourMove, "rules"},
 		{"before the replay", 1, "", "", TitlePatched, "still win"},
-		{"replay", 1, "enter", "ab", TitleYourMove, "The old attack failed"},
+		{"replay", 1, "enter", "ab", TitleYourMove, "The same moves do not win"},
 		{"anew", 1, "enter enter", "", TitleYourMove, "Find another order"},
 		{"a dead end gives no verdict away", 1, "enter r b", "b", TitleYourMove, "Nothing broke"},
 		{"a safe board says the same", 2, "enter r a b", "ab", TitleYourMove, "Nothing broke"},

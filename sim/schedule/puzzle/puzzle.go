@@ -55,9 +55,6 @@ type Board struct {
 	Rules i18n.Text `json:"rules,omitzero"`
 	// Names has what a user's file calls A and B. It is empty if the file calls them that.
 	Names [2]string `json:"names,omitzero"`
-	// NoReplay means that the moves which break the first board are no attack on this one, because they only run one
-	// client after the other. Its game begins without them.
-	NoReplay bool `json:"noReplay,omitzero"`
 	// Rest has the number of steps left at each position from which every order of steps wins, and None at the
 	// others. It is nil without [Puzzle.OfferPlayOut].
 	Rest []int `json:"rest,omitempty"`

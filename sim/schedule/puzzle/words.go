@@ -34,10 +34,10 @@ var Notes = map[Note]i18n.Text{
 		"Will the moves that won still win? They are played again first.",
 		"刚才复现问题的步骤还管用吗？先重放一遍看看。"),
 	NoteSurvived: i18n.New(
-		"**The old attack failed.** More moves may reach the goal. Carry on, attack it anew, or call it safe.",
+		"**The same moves do not win.** More moves may reach the goal. Carry on, attack it anew, or call it safe.",
 		"**刚才的步骤没能复现问题。** 再走几步也许能达成目标。可以接着走、重新试一次，或者判定它安全。"),
 	NoteSkipped: i18n.New(
-		"**The old attack failed.** Some of its moves had no effect here. More moves may reach the goal. Carry on, attack it anew, or call it safe.",
+		"**The same moves do not win.** Some of its moves had no effect here. More moves may reach the goal. Carry on, attack it anew, or call it safe.",
 		"**刚才的步骤没能复现问题。** 其中有的步骤在这里没有效果。再走几步也许能达成目标。可以接着走、重新试一次，或者判定它安全。"),
 	NoteAnew: i18n.New(
 		"Find another order that reaches the goal. If you think that there is none, call it safe.",

@@ -204,7 +204,7 @@ func TestPuzzle_ownWinReplaysOnAPatch(t *testing.T) {
 	screentest.Press(a, "enter")
 	wantPlayed(t, a, winOfB)
 	wantOnCard(t, a, puzzle.Notes[puzzle.NoteSurvived].En)
-	screentest.WantSeen(t, a, "The old attack failed.")
+	screentest.WantSeen(t, a, "The same moves do not win.")
 	screentest.Press(a, "enter")
 	wantPlayed(t, a, "")
 	play(a, p.ShortestWin(p.Tempting()))

@@ -13,7 +13,6 @@ interface PuzzleGraph {
 interface PuzzleBoard extends PuzzleGraph {
   toWin: number[];
   rest?: number[];
-  noReplay?: boolean;
   label: Words;
   rules?: Markup;
   idea: Markup;

@@ -26,8 +26,7 @@ function firstAttack() {
 export function shownPlay() {
   if (state.screen?.kind !== "puzzle") return undefined;
   const { board = 0 } = state.screen;
-  const replays = board > 0 && !lessonPuzzle().boards[board]?.noReplay;
-  state.games[board] ??= newGame(board, replays ? firstAttack() : "");
+  state.games[board] ??= newGame(board, board > 0 ? firstAttack() : "");
   return new Play(lessonPuzzle(), state.games[board]);
 }
 

@@ -31,8 +31,8 @@ func oldAttack(p *puzzle.Puzzle) order {
 }
 
 // heldRound returns a round that shows the fix of a user's safe board at work, and gives the board its moves and its
-// stop. On other steps, the moves of the old attack may only run one client after the other. The board then does
-// not replay them, and in its round the clients take turns. If that shows no safeguard either, it returns nil.
+// stop. On other steps, the moves of the old attack may only run one client after the other. The clients then take
+// turns instead. If that shows no safeguard either, it returns nil.
 func (r *rules) heldRound(
 	ctx context.Context, p *puzzle.Puzzle, index int, texts map[i18n.Lang]catalog.Explanations,
 ) (*catalog.Round, error) {
@@ -44,10 +44,11 @@ func (r *rules) heldRound(
 		if err != nil {
 			return nil, err
 		}
-		if s := inspect.SafeguardOf(run.Trace); s.Contested(run.Trace) || o == takingTurns && s.Step() > 0 {
+		s := inspect.SafeguardOf(run.Trace)
+		_, loss := inspect.FirstLoss(run.Trace, run.Trace.Len())
+		if s.Contested(run.Trace) || loss != nil || o == takingTurns && s.Step() > 0 {
 			return round, nil
 		}
-		p.Boards[index].NoReplay = true
 	}
 	b.Moves, b.Stops = "", nil
 	return nil, nil

@@ -36,9 +36,6 @@ func TestOwn_fixAtWork(t *testing.T) {
 		if strings.Contains(verdict, "attack") != strings.Contains(c.said, "attack") {
 			t.Errorf("%s: the verdict is %q", c.steps, verdict)
 		}
-		if m.Puzzle.Boards[1].NoReplay == strings.Contains(c.said, "attack") {
-			t.Errorf("%s: NoReplay is %v", c.steps, m.Puzzle.Boards[1].NoReplay)
-		}
 		if c.said == "" {
 			if patch.Rounds != nil {
 				t.Errorf("%s has a picture in which nothing holds a client back", c.steps)
@@ -51,6 +48,30 @@ func TestOwn_fixAtWork(t *testing.T) {
 		if said != c.said || stop != c.stop {
 			t.Errorf("%s: got %q at %q", c.steps, said, stop)
 		}
+	}
+}
+
+// Nothing holds a client back here, but the lease is lost as in the attack on the bug.
+func TestOwn_fixOfARelease(t *testing.T) {
+	_, m := openOwn(t, `puzzle goal only-owner-releases
+puzzle moves: freeze
+variant bug kind=redis/plain/del
+variant fix
+client W[2]: acquire; work 1s; release`)
+	said := saidAtStop(t, m.Rounds[m.Patches[0].LastRound()], i18n.English)
+	if !strings.HasPrefix(said, "The attack fails") {
+		t.Errorf("got %q", said)
+	}
+}
+
+func TestOwn_temptingPatchAfterAFixWithoutAPicture(t *testing.T) {
+	_, m := openOwn(t, claims+`UPDATE tasks SET runs = 1
+variant tried
+client W[2] when variant=tried: BEGIN; n = SELECT runs FROM tasks; if n = 0 UPDATE tasks SET runs = runs + 1; COMMIT`)
+	g := (&route.Plan{Activities: m}).Graph()
+	next := g.Take(g.Screen("puzzle 1").Next, func(*route.Screen) bool { return false })
+	if next.To != "puzzle 2" {
+		t.Errorf("after the right fix, Enter leads to %q", next.To)
 	}
 }
 

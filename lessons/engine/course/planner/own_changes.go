@@ -46,8 +46,8 @@ func ownResults(m *catalog.Activities, lang i18n.Lang) agenda.Solution {
 }
 
 // telltale matches a variant's name that could tell a room whether the variant holds.
-var telltale = regexp.MustCompile(`(?i)(^|[^a-z])(fix(ed)?|bug(gy)?|good|bad|best|wors[et]|right|wrong|(in)?correct|` +
-	`(un)?safe|ok|holds|breaks|broken|naive|solution)($|[^a-z])`)
+var telltale = regexp.MustCompile(`(?i)(^|[^a-z])((bug|hot)?fix(ed)?|patched|bug(gy)?|racy|good|bad|best|wors[et]|right|wrong|` +
+	`(in)?correct|(un)?safe|ok|holds|breaks|fails|broken|naive|solution)($|[^a-z])`)
 
 // changeLabels returns the options of a vote on a user's patches, which are their names. If one of those could tell
 // the answer, all have only their letters.

@@ -111,7 +111,8 @@ func TestBuild_ownMoveLabels(t *testing.T) {
 
 func TestTelltale(t *testing.T) {
 	for name, want := range map[string]bool{
-		"fix": true, "the-fix": true, "Fix2": true, "no-good": true, "for-update": false, "prefix": false, "token": false,
+		"fix": true, "the-fix": true, "Fix2": true, "no-good": true, "hotfix": true,
+		"for-update": false, "prefix": false, "token": false,
 	} {
 		if telltale.MatchString(name) != want {
 			t.Errorf("%s: want %t", name, want)

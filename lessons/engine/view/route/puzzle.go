@@ -11,7 +11,7 @@ import (
 
 var (
 	labelTimeline  = i18n.New("see why on the timeline", "在时间线上看原因")
-	labelHolds     = i18n.New("see the attack fail", "看它怎么防住的")
+	labelHolds     = i18n.New("see why it holds", "看它怎么防住的")
 	labelNextPatch = i18n.New("test the next change", "试下一个改法")
 	labelTempting  = i18n.New("now test a tempting change", "再试一个看似可行的改法")
 	labelOffer     = i18n.New("%s Press %d to try it.", "%s按 %d 可以试试。")
@@ -43,6 +43,7 @@ func patchedPuzzlePart(m *catalog.Activities) *part {
 	}
 	right := boardScreen(m.RightPatch() + 1).ID
 	choice.Next = Way{{To: right, Label: labelShow}}
+	canOffer := m.Patches[m.RightPatch()].Rounds != nil // otherwise the part ends on a board, which has no room for it
 	var afterRight, offer Way
 	for i, patch := range m.Patches {
 		board := boardScreen(i + 1)
@@ -51,21 +52,19 @@ func patchedPuzzlePart(m *catalog.Activities) *part {
 			board.Next = Way{{To: choice.ID, Label: labelChooseAgain, Unless: []ID{right}}}
 			p.onward = append(p.onward, &board.Next)
 		}
-		if !patch.Tempting.IsZero() {
+		tempts := !patch.Tempting.IsZero()
+		if tempts && canOffer {
 			label := labelOffer.With(patch.Tempting, board.Board)
 			offer = append(offer, Edge{To: board.ID, Label: label, Unless: []ID{board.ID}})
 		}
-		if patch.OnRoute {
+		if patch.OnRoute || tempts && !canOffer {
 			afterRight = append(afterRight, Edge{To: board.ID, Label: labelTempting, Unless: []ID{board.ID}})
 		}
 		choice.Choices = append(choice.Choices, Edge{To: board.ID, Label: labelTryPatch})
 		p.screens = append(p.screens, board)
 	}
 	last := p.addHolds(m, p.screens[m.RightPatch()+1])
-	last.Next = afterRight
-	if last.Kind == KindWhy { // a board has no room for an offer
-		last.Offer = offer
-	}
+	last.Next, last.Offer = afterRight, offer
 	p.reenter, p.onward = Way{{To: last.ID}}, append(p.onward, &last.Next)
 	return p
 }

@@ -77,7 +77,7 @@ func (b *builder) kept() {
 	switch all := b.e.AllKept(); {
 	case len(all) == 0:
 	case len(all) > 1:
-		b.say("%s now has %s.", "%s 现在的变量是 %s。", b.e.Actor, Assignments(all))
+		b.say("%s now has %s.", "%s 现在的变量是 %s。", b.e.Actor, assignments(all))
 	case all[0].Value == trace.Null && !verbs.Has(b.e.Act().Verb, verbs.SQL):
 		b.say("Without a value for %s, it returns early.", "%s 没有取到值，于是提前返回。", all[0].Name)
 	default:
@@ -85,8 +85,8 @@ func (b *builder) kept() {
 	}
 }
 
-// Assignments lists variables with their values, as in "status = 'new', amount = 5".
-func Assignments(variables []trace.Variable) string {
+// assignments lists variables with their values, as in "status = 'new', amount = 5".
+func assignments(variables []trace.Variable) string {
 	return strings.Join(slicex.Map(variables, trace.Variable.String), ", ")
 }
 

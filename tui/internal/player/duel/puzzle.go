@@ -16,7 +16,7 @@ var Save = puzzle.Move{Key: "w", Label: i18n.New("save it as a test", "存成测
 func (d *State) Game(s *route.Screen) *puzzle.Game {
 	if d.games[s.Board] == nil {
 		p, attack := d.variants.Activities().Puzzle.Puzzle, ""
-		if s.Board > 0 && !p.Boards[s.Board].NoReplay {
+		if s.Board > 0 {
 			attack = cmp.Or(d.ownWin(), p.ShortestWin(0))
 		}
 		d.games[s.Board] = puzzle.NewGame(p, s.Board, attack)
