@@ -146,8 +146,8 @@ func (s solving) checkNoWin(ctx context.Context, v SolvedVariant, longest time.D
 // checkClock refuses a board without a win that depends on a real server's clock, which no move advances.
 func (s solving) checkClock(ctx context.Context, v SolvedVariant, seen *sightings) error {
 	if seen.needsRealTime.ID() != "" {
-		return s.refuse(v, "variant %s could wrongly seem to keep %s, because it compares times, has one in a key, or sets a timer: "+
-			"%v. If the race does not depend on the time, write fixed times in place of now()",
+		return s.refuse(v, "variant %s could wrongly seem to keep %s, because it compares times, has one in a key, or sets a timer. "+
+			"Write fixed times if your race does not need the clock: %v",
 			seen.needsRealTime.Args()[0])
 	}
 	if v.tape == nil {

@@ -67,7 +67,7 @@ client W[2]: acquire; work 1s; release`)
 func TestOwn_temptingPatchAfterAFixWithoutAPicture(t *testing.T) {
 	_, m := openOwn(t, claims+`UPDATE tasks SET runs = 1
 variant tried
-client W[2] when variant=tried: BEGIN; n = SELECT runs FROM tasks; if n = 0 UPDATE tasks SET runs = runs + 1; COMMIT`)
+client W[2] every 1s when variant=tried: BEGIN; n = SELECT runs FROM tasks; if n = 0 UPDATE tasks SET runs = runs + 1; COMMIT`)
 	g := (&route.Plan{Activities: m}).Graph()
 	next := g.Take(g.Screen("puzzle 1").Next, func(*route.Screen) bool { return false })
 	if next.To != "puzzle 2" {
