@@ -2,11 +2,15 @@ package schedule
 
 import (
 	"context"
+	"database/sql"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	_ "github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -194,15 +198,24 @@ func testCacheOn(ctx context.Context, t *testing.T, url string) {
 	text := strings.Replace(jobs("postgres", claim), ", FOREIGN KEY (job) REFERENCES jobs (id)", "", 1)
 	inTokyo, _ := connect(t, url+"&timezone=Asia/Tokyo")
 	again, _ := connect(t, url)
+	admin, err := sql.Open("pgx", url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer admin.Close()
+	if _, err := admin.Exec("CREATE USER modest PASSWORD 'sesame' CREATEDB"); err != nil {
+		t.Fatal(err)
+	}
+	asModest, _ := connect(t, regexp.MustCompile(`//.*@`).ReplaceAllString(url, "//modest:sesame@"))
 	var got []bool
-	for _, ctx := range []context.Context{ctx, again, t.Context(), again, inTokyo} {
+	for _, ctx := range []context.Context{ctx, again, t.Context(), again, inTokyo, asModest} {
 		searched = false
 		if _, err := solver.Solve(ctx, parse(t, text)); err != nil {
 			t.Fatal(err)
 		}
 		got = append(got, searched)
 	}
-	if want := []bool{true, false, true, false, true}; !slices.Equal(got, want) {
+	if want := []bool{true, false, true, false, true, true}; !slices.Equal(got, want) {
 		t.Errorf("the searches are %v, want %v", got, want)
 	}
 }

@@ -201,6 +201,9 @@ func (db *DB) Rows() (out []simsql.Row, err error) {
 	for _, t := range db.tables {
 		columns := strings.Join(slices.Concat(t.key, t.values), ", ")
 		rows, err := db.View(fmt.Sprintf("SELECT %s FROM %s LIMIT %d", columns, t.quoted, sqltext.MaxRows+1))
+		if state(err) != "" { // such as a broken view on MySQL, or row-level security
+			return nil, rejected(err)
+		}
 		if err != nil && err != errLocked {
 			return nil, err
 		}

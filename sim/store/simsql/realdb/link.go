@@ -35,6 +35,7 @@ type dialect struct {
 	untransactional         string // selects the tables whose writes others see at once; empty if CREATE TABLE makes none
 
 	identify string   // selects the id of the connection, and its database
+	observe  []string // prepare the observer's connection
 	wipe     []string // empty a scratch database; @ stands for its name
 	columns  string   // selects each column's table, the table and the column in quotes, and 1 if it is in the key
 

@@ -38,10 +38,12 @@ var postgres = dialect{
 	kills:  "SELECT 'SELECT pg_terminate_backend(' || pid || ')' FROM pg_stat_activity WHERE datname = '%s'",
 	// A scratch database gets the collation of template0.
 	settings: `SELECT name, setting FROM pg_settings WHERE context = 'user' AND name <> 'application_name'
-		UNION SELECT '', to_jsonb(d)::text FROM pg_database d WHERE datname = 'template0' ORDER BY 1`,
+		UNION SELECT '', to_jsonb(d)::text FROM pg_database d WHERE datname = 'template0'
+		UNION SELECT 'user', to_jsonb(r)::text FROM pg_roles r WHERE rolname = current_user ORDER BY 1`,
 	recorders: 2,
 
 	identify: "SELECT pg_backend_pid(), current_database()",
+	observe:  []string{"SET row_security = off"}, // a query then fails if a policy would hide rows from it
 	wipe: []string{`DO $$ DECLARE s name; BEGIN
 		FOR s IN SELECT nspname FROM pg_namespace WHERE nspname !~ '^pg_|^information_schema$' LOOP
 			EXECUTE format('DROP SCHEMA %I CASCADE', s);

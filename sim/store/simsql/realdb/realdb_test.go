@@ -101,6 +101,21 @@ func TestBuiltIn(t *testing.T) { scenarios.Verify(t, "testdata/both") }
 
 func TestPostgres(t *testing.T) { testServer(t, postgres(t)) }
 
+func TestRules_rowLevelSecurity(t *testing.T) {
+	s := postgres(t)
+	s.exec(t, "CREATE USER modest PASSWORD 'sesame' CREATEDB")
+	ctx, _ := connect(t, "postgres://modest:sesame@"+s.addr)
+	_, err := settings(t, `store postgres
+sql CREATE TABLE t (tenant TEXT)
+sql ALTER TABLE t ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY
+sql CREATE POLICY own ON t USING (tenant = current_setting('app.tenant', true))
+rule empty = 0: SELECT count(*) FROM t
+client A: SET app.tenant = 'a'; INSERT INTO t VALUES ('a')`).Run(ctx)
+	if !errors.Is(err, runner.ErrRefused) || !strings.Contains(err.Error(), "row-level security") {
+		t.Errorf("got %v", err)
+	}
+}
+
 func TestMySQL(t *testing.T) {
 	s := mySQL(t)
 	t.Run("fraction", func(t *testing.T) { testFractionalWait(t, s.url, true) })

@@ -311,9 +311,6 @@ func (r *recorder) repeat(query simsql.Statement) {
 // rows returns the committed rows with their masks, in an order that does not depend on the masked values.
 func (r *recorder) rows() []simsql.Row {
 	rows, err := r.db.Rows()
-	if state(err) != "" { // MySQL's views are read too
-		err = rejected(err)
-	}
 	if !r.db.ok(err) {
 		return nil
 	}

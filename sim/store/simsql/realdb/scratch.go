@@ -24,6 +24,9 @@ func (s *Server) create(ctx context.Context) (*scratch, error) {
 		return nil, err
 	}
 	observer, err := s.connect(ctx, name)
+	if err == nil {
+		_, err = observer.run(ctx, s.dialect.observe...)
+	}
 	return &scratch{name: name, observer: observer}, err
 }
 
