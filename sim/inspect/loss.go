@@ -2,11 +2,12 @@ package inspect
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/base/verbs"
-	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -110,6 +111,8 @@ func lossBefore(t *trace.Trace, broken *trace.Event) *Loss {
 	return l
 }
 
+var sqlWord = regexp.MustCompile(`[\pL\pN_]+`)
+
 // isHalfDone reports whether a client has changed data before a violation, and stands at a write that could have
 // prevented it: one to a resource, to a table that the other client has read, or to the rows that break the rule.
 func isHalfDone(t *trace.Trace, client string, broken *trace.Event) bool {
@@ -122,11 +125,11 @@ func isHalfDone(t *trace.Trace, client string, broken *trace.Event) bool {
 	if !verbs.Has(next.Verb, verbs.SQL) || verbs.Is(next.Verb, verbs.Select) {
 		return verbs.Has(next.Verb, verbs.Writes)
 	}
-	names := func(table string) bool {
-		return slices.ContainsFunc(sqltext.Tokens(next.Args[0]), func(t sqltext.Token) bool { return t.Is(table) })
+	mentions := func(word string) bool {
+		return slices.ContainsFunc(sqlWord.FindAllString(next.Args[0], -1), func(w string) bool { return strings.EqualFold(w, word) })
 	}
-	readsIt := func(e *trace.Event) bool { return Reads(e) && names(e.Request().Target) }
-	return LastOf(t, Client(broken), broken.Step, readsIt) != nil || next.Verb != "INSERT" && names(broken.Request().Target)
+	readsIt := func(e *trace.Event) bool { return Reads(e) && mentions(e.Request().Target) }
+	return LastOf(t, Client(broken), broken.Step, readsIt) != nil || mentions(broken.Request().Target) && !mentions("INSERT")
 }
 
 // hasWatchdog reports whether a client sends a renewal of the lock that it loses, although it has no step that does.

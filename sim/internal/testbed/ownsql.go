@@ -96,6 +96,8 @@ func (x *Testbed) doubt(proc *kernel.Process, why trace.Fact) {
 	x.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindNote, Fact: trace.NewFact("may-not-repeat", why)})
 }
 
+var writesNothing = sqltext.NewPattern(`^(SELECT|SHOW|SET|COMMIT|ROLLBACK|UNLOCK)\b`)
+
 // checkUnlocksTables refuses a client that writes under MySQL's LOCK TABLES, and keeps that lock to the end. No rule
 // could read those writes, although they are committed.
 func (s Setup) checkUnlocksTables() error {
@@ -105,18 +107,15 @@ func (s Setup) checkUnlocksTables() error {
 	for _, r := range s.Roles {
 		var locking, unseen *simsql.Statement
 		for _, step := range r.Steps {
-			switch step.Verb.Name {
-			case "LOCK":
+			outline := sqltext.Outline(step.SQL.Text)
+			unlocks := strings.HasPrefix(outline, "UNLOCK ") || step.Verb.Verb == verbs.Exit || step.Verb.Verb == verbs.Crash
+			switch {
+			case strings.HasPrefix(outline, "LOCK "):
 				locking = &step.SQL
-			case "UNLOCK", verbs.Exit.Name, verbs.Crash.Name:
-				if step.If == nil {
-					locking, unseen = nil, nil
-				}
-			case "SELECT", "SHOW", "SET", "COMMIT", "ROLLBACK":
-			default:
-				if step.Verb.Has(verbs.SQL) && locking != nil {
-					unseen = locking
-				}
+			case unlocks && step.If == nil:
+				locking, unseen = nil, nil
+			case locking != nil && step.Verb.Has(verbs.SQL) && !writesNothing.MatchString(outline):
+				unseen = locking
 			}
 		}
 		if unseen != nil {
