@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/shell"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/schedule"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -95,7 +96,7 @@ func unconfirmed(res *runner.Result) error {
 	}
 	notices := res.Notices()
 	if i := slices.IndexFunc(notices, runner.NeedsRealTime); i >= 0 {
-		return fmt.Errorf("cannot confirm no-violation for variant %s: %v", res.Variant, notices[i])
+		return fmt.Errorf("cannot confirm no-violation for variant %s: %v. %s", res.Variant, notices[i], schedule.FixedTimes)
 	}
 	return nil
 }

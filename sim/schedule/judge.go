@@ -143,12 +143,15 @@ func (s solving) checkNoWin(ctx context.Context, v SolvedVariant, longest time.D
 	return nil
 }
 
+// FixedTimes is the advice for a file whose result may depend on a real server's clock.
+const FixedTimes = "If your race does not need the clock, write fixed times in place of now(): in each comparison, " +
+	"and wherever a column that is compared, sorted or unique gets its value"
+
 // checkClock refuses a board without a win that depends on a real server's clock, which no move advances.
 func (s solving) checkClock(ctx context.Context, v SolvedVariant, seen *sightings) error {
 	if seen.needsRealTime.ID() != "" {
-		return s.refuse(v, "variant %s could wrongly seem to keep %s, because it compares times, has one in a key, or sets a timer. "+
-			"Write fixed times if your race does not need the clock: %v",
-			seen.needsRealTime.Args()[0])
+		return s.refuse(v, "variant %s could wrongly seem to keep %s, because it compares times, sorts rounded ones, "+
+			"has one in a key, or sets a timer: %v. %s", seen.needsRealTime.Args()[0], FixedTimes)
 	}
 	if v.tape == nil {
 		return nil

@@ -16,8 +16,9 @@ import (
 func (b *Board) Context(ctx context.Context) context.Context { return realdb.WithTape(ctx, b.tape) }
 
 var textServer = i18n.New(
-	"The SQL ran on %s, with only these few rows, and with a clock that stood still. Another version or larger tables can lock differently.",
-	"SQL 是在 %s 上执行的，表里只有这几行数据，服务器的时钟也没有走。换一个版本，或者表更大，加锁行为可能不同。")
+	"The SQL ran on %s, with only these few rows, and with almost no real time between the statements. "+
+		"Another version or larger tables can lock differently.",
+	"SQL 是在 %s 上执行的，表里只有这几行数据，语句之间几乎没有经过真实时间。换一个版本，或者表更大，加锁行为可能不同。")
 
 // onEitherDatabase solves a file on the real database of ctx. It uses the built-in one if ctx has none, or if only
 // that can run the puzzle.
