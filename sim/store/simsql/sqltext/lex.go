@@ -39,7 +39,9 @@ type Token struct {
 }
 
 // Is reports whether the token is a given word, in any case, or a given sign.
-func (t Token) Is(text string) bool { return len(t.Text) == len(text) && strings.EqualFold(t.Text, text) }
+func (t Token) Is(text string) bool {
+	return len(t.Text) == len(text) && strings.EqualFold(t.Text, text)
+}
 
 // DollarQuote is a regular expression for PostgreSQL's quotes $$ and $tag$.
 const DollarQuote = `\$(?:[A-Za-z_]\w*)?\$`
