@@ -47,5 +47,8 @@ func (a *App) judgePuzzle(ctx context.Context, sc *script.Scenario) (_ *schedule
 	if schedule.OtherSearchMayPass(ctx, err) { // both have met a limit
 		return nil, nil, refused
 	}
-	return solution, strings.Split("notice: it has verdicts, but nobody can play it: "+refused.Error(), "\n"), err
+	if err != nil {
+		return nil, nil, err
+	}
+	return solution, strings.Split("notice: it has verdicts, but nobody can play it: "+refused.Error(), "\n"), nil
 }

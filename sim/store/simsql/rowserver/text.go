@@ -19,8 +19,8 @@ var (
 	startsWord = regexp.MustCompile(`^\w`)
 )
 
-// catalogue matches the outline of a statement that reads one of PostgreSQL's own tables, or a sequence.
-var catalogue = regexp.MustCompile(`\b(FROM|JOIN|INTO|UPDATE) (PG_|INFORMATION_SCHEMA\b|\w+_SEQ\b)`)
+// catalogue matches the outline of a statement that reads one of PostgreSQL's own tables, or the sequence of an id.
+var catalogue = regexp.MustCompile(`\b(FROM|JOIN|INTO|UPDATE) (PG_|INFORMATION_SCHEMA\b|\w+_ID_SEQ\b)`)
 
 // unfitKey says why PostgreSQL may refuse an argument of the locks' own statements, or returns "".
 func unfitKey(args []driver.NamedValue) string {
