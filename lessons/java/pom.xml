@@ -12,7 +12,7 @@
     <curator.version>5.9.0</curator.version>
     <spring.version>7.1.1</spring.version>
     <spring-data-redis.version>4.2.1</spring-data-redis.version>
-    <jetcd.version>0.8.8</jetcd.version>
+    <jetcd.version>0.8.7</jetcd.version>
 
     <!-- The snippets keep to Java 8's syntax and API. To run, this Spring needs Java 17 and this jetcd Java 11. -->
     <maven.compiler.release>8</maven.compiler.release>
