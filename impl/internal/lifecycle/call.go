@@ -9,7 +9,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Call is one Acquire or TryAcquire. It belongs to the caller's goroutine.
+// Call is one Acquire or TryAcquire. It belongs to the caller's goroutine. Once its lease has ended,
+// its strays belong to watchStrays.
 type Call struct {
 	keeper    *Keeper
 	key       string
@@ -117,22 +118,11 @@ func Wrapf(err error, format string, args ...any) error {
 // Waiting reports lock.EventWaiting, once. It returns the context to wait with, which
 // ends with the caller's, with [Keeper.Close] and with the call.
 func (c *Call) Waiting() context.Context {
-	if c.waiting != nil {
-		return c.waiting
+	if c.waiting == nil {
+		c.waiting, c.stopWaiting = c.keeper.untilClosed(c.ctx)
+		c.report(lock.EventWaiting, "", c.began, nil)
 	}
-	k := c.keeper
-	ctx, cancel := context.WithCancel(c.ctx)
-	entry := k.add(&k.waits, cancel)
-	if entry == nil {
-		cancel()
-	}
-	c.waiting = ctx
-	c.stopWaiting = func() {
-		cancel()
-		k.remove(&k.waits, entry)
-	}
-	c.report(lock.EventWaiting, "", c.began, nil)
-	return ctx
+	return c.waiting
 }
 
 // Warn reports a problem that does not end the call.

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -96,6 +97,38 @@ func TestAttempt_ownLateGrant(t *testing.T) {
 					return l, err
 				}))
 				w.wantLog(&w.requests, tt.requests)
+			})
+		})
+	}
+}
+
+// The first grant gets no answer, its clean-up finds nothing, and the second grant succeeds.
+func TestAttempt_lateGrantAfterTheRelease(t *testing.T) {
+	for name, tt := range map[string]struct {
+		replies []reply
+		open    time.Duration // from the release until Close
+		tries   int
+	}{
+		"arrives at once":   {[]reply{yes}, time.Hour, 1},
+		"arrives later":     {[]reply{no, no, yes}, time.Hour, 3},
+		"a failure":         {[]reply{unanswered, yes}, time.Hour, 2},
+		"never arrives":     {[]reply{no, no, no, no, no}, time.Hour, 5},
+		"the locker closes": {[]reply{no}, time.Second, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run(t, append([]reply{unanswered, no, yes, yes}, tt.replies...), func(w *world) {
+				ctx, cancel := context.WithCancel(w.Context())
+				l := w.must(w.call(ctx, func(c *lifecycle.Call) (*lifecycle.Lease, error) {
+					_, err := c.Attempt(ctx, w, w.terms)
+					w.wantErr(err, errUnanswered)
+					return c.Attempt(ctx, w, w.terms)
+				}))
+				cancel()
+				w.wantErr(l.Release(w.Context()))
+				time.Sleep(tt.open)
+				w.wantErr(w.keeper.Close())
+				w.wantTime(tt.open)
+				w.wantLog(&w.requests, "grant, release, grant, release"+strings.Repeat(", release", tt.tries))
 			})
 		})
 	}

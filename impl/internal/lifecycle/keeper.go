@@ -40,7 +40,7 @@ type Keeper struct {
 	mu      sync.Mutex
 	closed  bool
 	running int       // calls and clean-ups
-	waits   list.List // of context.CancelFunc, for waiting calls and running checks
+	waits   list.List // of context.CancelFunc, for waiting calls, running checks and watched strays
 	leases  list.List // of *Lease, until they end
 }
 
@@ -157,6 +157,19 @@ func (k *Keeper) exit() {
 	k.running--
 	if k.running == 0 && k.closed {
 		k.idle.Set()
+	}
+}
+
+// untilClosed returns a context that ends with its parent, with Close and with stop.
+func (k *Keeper) untilClosed(parent context.Context) (ctx context.Context, stop func()) {
+	ctx, cancel := context.WithCancel(parent)
+	entry := k.add(&k.waits, cancel)
+	if entry == nil {
+		cancel()
+	}
+	return ctx, func() {
+		cancel()
+		k.remove(&k.waits, entry)
 	}
 }
 

@@ -71,16 +71,11 @@ type CheckRun struct {
 // StartCheck runs check in the background, until Close. It does not wait. values is a caller's context
 // without its cancellation, since a hook of the connection may need what it carries.
 func (k *Keeper) StartCheck(values context.Context, check func(context.Context) error) *CheckRun {
-	ctx, cancel := context.WithCancel(values)
-	entry := k.add(&k.waits, cancel)
-	if entry == nil {
-		cancel()
-	}
+	ctx, stop := k.untilClosed(values)
 	run := &CheckRun{Done: k.clk.NewEvent()}
 	k.Go(func() {
 		defer run.Done.Set()
-		defer k.remove(&k.waits, entry)
-		defer cancel()
+		defer stop()
 		run.Err = check(ctx)
 	})
 	return run

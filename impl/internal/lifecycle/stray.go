@@ -2,12 +2,13 @@ package lifecycle
 
 import (
 	"context"
+	"slices"
 	"time"
 )
 
 // A stray is an unanswered claim whose clean-up found nothing. The clean-up may have overtaken
 // the request, as when a stalled server works off its backlog. The call would then wait for
-// its own grant.
+// its own grant, or the next client would.
 type stray struct {
 	claim Claim
 	until time.Time // zero until the call's next refusal
@@ -35,4 +36,20 @@ func (c *Call) releaseStrays(ctx context.Context, ttl time.Duration) (found bool
 	}
 	c.strays = left
 	return found
+}
+
+// watchStrays follows the end of the call's lease, when a stray can get the lock that the lease
+// has left. It releases the strays five times within one TTL, at growing intervals, or until Close.
+func (c *Call) watchStrays(ttl time.Duration) {
+	ctx, stop := c.keeper.untilClosed(context.WithoutCancel(c.ctx))
+	defer stop()
+	for pause := ttl / 32; pause < ttl && len(c.strays) > 0; pause *= 2 {
+		if c.keeper.clk.Sleep(ctx, pause) != nil {
+			return
+		}
+		c.strays = slices.DeleteFunc(c.strays, func(s stray) bool {
+			released, _ := s.claim.Release(ctx) // after a failure, the next round tries again
+			return released
+		})
+	}
 }
