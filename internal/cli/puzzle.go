@@ -12,8 +12,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-var textSolving = i18n.New("Searching the puzzle: %s, %d of at most %d positions. Ctrl-C stops.",
-	"正在搜索谜题：%s，已搜索 %d 个局面，上限 %d 个。按 Ctrl-C 停止。")
+var textSolving = i18n.New("Searching the puzzle: %s, %s of at most %s positions. Ctrl-C stops.",
+	"正在搜索谜题：%s，已搜索 %s 个局面，上限 %s 个。按 Ctrl-C 停止。")
 
 // solvingLogGap is the time between two lines of a puzzle's progress where no line can be redrawn.
 const solvingLogGap = 5 * time.Second
@@ -22,7 +22,7 @@ const solvingLogGap = 5 * time.Second
 func (a *App) solver() schedule.Solver {
 	last := time.Now()
 	progress := func(variant string, positions int) {
-		text := textSolving.Format(a.Lang, variant, positions, schedule.MaxPositions)
+		text := textSolving.Format(a.Lang, variant, i18n.Count(positions), i18n.Count(schedule.MaxPositions))
 		a.Progress(text)
 		if !CanRedraw(a.ErrOut) && time.Since(last) >= solvingLogGap {
 			fmt.Fprintln(a.ErrOut, "lockstep:", text)

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/lockstep-sim/lockstep/base/garbage"
+	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -34,7 +35,7 @@ const batch, deepBatch = 64, 4
 // searchMemory is how many bytes of garbage a search may keep.
 const searchMemory = 256 << 20
 
-var errTooLarge = fmt.Errorf("it is too large: the limit is %d positions, or fewer if their runs are long", MaxPositions)
+var errTooLarge = fmt.Errorf("it is too large: the limit is %s positions, or fewer if their runs are long", i18n.Count(MaxPositions))
 
 // node is a position with what it shows.
 type node struct {
