@@ -3,6 +3,7 @@ package sqllock_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"testing"
 	"time"
 
@@ -61,6 +62,31 @@ func requestOfGrantLost(t *testing.T, w *world) {
 	if rows != 0 {
 		t.Errorf("%d rows, want none", rows)
 	}
+}
+
+// The database runs an unanswered statement only after its call has retried, and has released the lock.
+func TestAcquire_lateGrantAfterTheRelease(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world, _ *shifted) {
+		attempts := 0
+		m := w.mutex(t, sqllock.Config{NewOwner: func() string {
+			attempts++
+			return fmt.Sprint("attempt-", attempts)
+		}})
+		w.Tap.LoseRequest("INSERT")
+		lease, err := m.Acquire(t.Context(), key)
+		if err != nil {
+			t.Fatal(err)
+		}
+		release(t, lease)
+		late := w.mutex(t, sqllock.Config{NewOwner: func() string { return "attempt-1" }, NoRenew: true}) // it sends that statement
+		acquire(t, late)
+
+		start := time.Now()
+		_, err = w.mutex(t, sqllock.Config{}).Acquire(t.Context(), key)
+		if waited := time.Since(start); err != nil || waited > 3*time.Second {
+			t.Errorf("the next client has waited %v for a lock that nobody uses; the error is %v", waited, err)
+		}
+	})
 }
 
 func cancelledAfterGrant(t *testing.T, w *world) {

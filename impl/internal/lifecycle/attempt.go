@@ -10,7 +10,7 @@ import (
 )
 
 // Claim is a request for a lock that the backend grants for a TTL, under a unique owner id.
-// Its methods set their own timeouts and are safe to retry.
+// Its methods set their own timeouts and are safe to retry. Claims for one id must be equal.
 type Claim interface {
 	// Grant asks for the lock once.
 	Grant(ctx context.Context) (Answer, error)

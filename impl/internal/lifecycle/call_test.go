@@ -119,7 +119,7 @@ func TestAttempt_lateGrantAfterTheRelease(t *testing.T) {
 			run(t, append([]reply{unanswered, no, yes, yes}, tt.replies...), func(w *world) {
 				ctx, cancel := context.WithCancel(w.Context())
 				l := w.must(w.call(ctx, func(c *lifecycle.Call) (*lifecycle.Lease, error) {
-					_, err := c.Attempt(ctx, w, w.terms)
+					_, err := c.Attempt(ctx, struct{ *world }{w}, w.terms) // a claim with another id
 					w.wantErr(err, errUnanswered)
 					return c.Attempt(ctx, w, w.terms)
 				}))
@@ -132,6 +132,20 @@ func TestAttempt_lateGrantAfterTheRelease(t *testing.T) {
 			})
 		})
 	}
+}
+
+// A grant comes too late, and its withdrawal fails and then finds nothing. The same claim then gets the lock.
+func TestHandOver_claimWasAStray(t *testing.T) {
+	run(t, []reply{{after: 29 * time.Second}, unsent, no}, func(w *world) {
+		l := w.must(w.call(w.Context(), func(c *lifecycle.Call) (*lifecycle.Lease, error) {
+			_, err := c.Attempt(w.Context(), w, w.terms)
+			w.wantErr(err, errUnsent)
+			return c.Attempt(w.Context(), w, w.terms)
+		}))
+		w.wantErr(l.HandOver())
+		time.Sleep(time.Hour)
+		w.wantLog(&w.requests, "grant, release, release, grant")
+	})
 }
 
 func TestAcquire_endedContext(t *testing.T) {

@@ -38,8 +38,16 @@ func (c *Call) releaseStrays(ctx context.Context, ttl time.Duration) (found bool
 	return found
 }
 
-// watchStrays follows the end of the call's lease, when a stray can get the lock that the lease
-// has left. It releases the strays five times within one TTL, at growing intervals, or until Close.
+// watchStraysAfter arranges a watch for the time after the call's lease, when a stray can get the lock.
+// The lease's own claim is left alone even if it was a stray, because the lease may be handed over.
+func (c *Call) watchStraysAfter(l *Lease, own Claim, ttl time.Duration) {
+	c.strays = slices.DeleteFunc(c.strays, func(s stray) bool { return s.claim == own })
+	if len(c.strays) > 0 {
+		l.OnEnd(func() { c.keeper.Go(func() { c.watchStrays(ttl) }) })
+	}
+}
+
+// watchStrays releases the strays five times within one TTL, at growing intervals. Close stops it.
 func (c *Call) watchStrays(ttl time.Duration) {
 	ctx, stop := c.keeper.untilClosed(context.WithoutCancel(c.ctx))
 	defer stop()

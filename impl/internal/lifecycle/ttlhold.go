@@ -21,9 +21,7 @@ func (c *Call) startWithTTL(claim Claim, t Terms, a Answer, sent time.Time) *Lea
 		Key: c.key, Owner: t.Owner, Token: a.Token, HasToken: a.HasToken, Deadline: t.deadline(sent),
 	}, h)
 	h.lease.retryable.Store(!t.Resend)
-	if len(c.strays) > 0 {
-		h.lease.OnEnd(func() { c.keeper.Go(func() { c.watchStrays(t.TTL) }) })
-	}
+	c.watchStraysAfter(h.lease, claim, t.TTL)
 	if t.RenewEvery > 0 {
 		h.lease.watchdog = lock.StartWatchdog(c.keeper.clk, h.lease.Grant, lock.Renewal{
 			From: sent, Every: t.RenewEvery, Timeout: t.Timeout, Renew: h.lease.renewHold,
