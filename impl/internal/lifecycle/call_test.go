@@ -128,6 +128,7 @@ func TestAttempt_lateGrantAfterTheRelease(t *testing.T) {
 				time.Sleep(tt.open)
 				w.wantErr(w.keeper.Close())
 				w.wantTime(tt.open)
+				time.Sleep(time.Hour)
 				w.wantLog(&w.requests, "grant, release, grant, release"+strings.Repeat(", release", tt.tries))
 			})
 		})

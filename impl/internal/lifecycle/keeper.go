@@ -40,7 +40,7 @@ type Keeper struct {
 	mu      sync.Mutex
 	closed  bool
 	running int       // calls and clean-ups
-	waits   list.List // of context.CancelFunc, for waiting calls, running checks and watched strays
+	waits   list.List // of context.CancelFunc, for waiting calls and running checks
 	leases  list.List // of *Lease, until they end
 }
 

@@ -43,21 +43,25 @@ func (c *Call) releaseStrays(ctx context.Context, ttl time.Duration) (found bool
 func (c *Call) watchStraysAfter(l *Lease, own Claim, ttl time.Duration) {
 	c.strays = slices.DeleteFunc(c.strays, func(s stray) bool { return s.claim == own })
 	if len(c.strays) > 0 {
-		l.OnEnd(func() { c.keeper.Go(func() { c.watchStrays(ttl) }) })
+		l.OnEnd(func() { c.watchStrays(ttl/32, ttl) })
 	}
 }
 
-// watchStrays releases the strays five times within one TTL, at growing intervals. Close stops it.
-func (c *Call) watchStrays(ttl time.Duration) {
-	ctx, stop := c.keeper.untilClosed(context.WithoutCancel(c.ctx))
-	defer stop()
-	for pause := ttl / 32; pause < ttl && len(c.strays) > 0; pause *= 2 {
-		if c.keeper.clk.Sleep(ctx, pause) != nil {
+// watchStrays releases the strays after a pause, and again after twice that pause, and so on for about
+// one TTL. It waits on a timer, so that a locker without leases and waits has no goroutine.
+func (c *Call) watchStrays(pause, ttl time.Duration) {
+	k := c.keeper
+	k.clk.AfterFunc(pause, func() {
+		defer k.exit()
+		if !k.enter() {
 			return
 		}
 		c.strays = slices.DeleteFunc(c.strays, func(s stray) bool {
-			released, _ := s.claim.Release(ctx) // after a failure, the next round tries again
+			released, _ := s.claim.Release(context.WithoutCancel(c.ctx)) // after a failure, the next round tries again
 			return released
 		})
-	}
+		if len(c.strays) > 0 && 2*pause < ttl {
+			c.watchStrays(2*pause, ttl)
+		}
+	})
 }
