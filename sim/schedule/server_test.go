@@ -141,6 +141,12 @@ func testVerdictsOn(ctx context.Context, t *testing.T, store, uuid, now, random 
 		"read times compared by the client": {
 			stamp + "a = SELECT changed FROM jobs; b = SELECT changed FROM jobs; if a != $b stop; " + claim, "compares times",
 		},
+		"long text":       {"UPDATE jobs SET token = repeat('x', 41); " + claim, "the database answers"},
+		"large number":    {"UPDATE jobs SET taken = 9876543210; " + claim, "the database answers"},
+		"impossible date": {"UPDATE jobs SET changed = '2030-02-30'; " + claim, "the database answers"},
+		"missing column":  {"INSERT INTO jobs (taken) VALUES (0); " + claim, "the database answers"},
+		"NULL":            {"INSERT INTO jobs (id) VALUES (NULL); " + claim, "the database answers"},
+		"NULL variable":   {claim + "; free = SELECT id FROM jobs WHERE taken = 0; INSERT INTO jobs (id) VALUES ($free)", holds},
 		"wrong type":      {"n = SELECT count(*) FROM runs; if n = 1 INSERT INTO runs VALUES ('abc'); " + claim, "the database answers"},
 		"too few columns": {"a, b = SELECT job FROM runs WHERE job = 7; " + claim, "nothing sets b"},
 		"placeholder":     {"SELECT 1 FROM jobs WHERE id IN (?); " + claim, "in place of ?"},

@@ -210,7 +210,7 @@ func (r *recorder) send(number int, st simsql.Statement) {
 }
 
 func (r *recorder) answered(number int, st simsql.Statement, a simsql.Answer) {
-	if hasWrongType(a.Err) {
+	if hasUnfitValue(st, a.Err) {
 		a.Err = rejected(a.Err)
 	}
 	if _, refused := errors.AsType[*simsql.Refusal](a.Err); refused {
@@ -230,10 +230,19 @@ func (r *recorder) answered(number int, st simsql.Statement, a simsql.Answer) {
 	r.outputs = append(r.outputs, out)
 }
 
-// hasWrongType reports whether a value does not suit its column. A write that always fails so would keep any rule.
-func hasWrongType(err error) bool {
-	const wrongTime, wrongValue, noDefault = 1292, 1366, 1364
-	return state(err) == "22P02" || state(err) == "22007" || isMySQL(err, wrongTime, wrongValue, noDefault)
+// hasUnfitValue reports whether a statement has failed because a value does not suit its column. A write that always
+// fails so would keep any rule. The errors of arithmetic and of a variable that is NULL can come from a race.
+func hasUnfitValue(st simsql.Statement, err error) bool {
+	const dataException, divisionByZero, nullViolation = "22", "22012", "23502"              // SQLSTATEs
+	const badNull, truncated, noDefault, wrongValue, overflow = 1048, 1265, 1364, 1366, 1690 // MySQL's numbers
+	switch code := state(err); {
+	case code == divisionByZero, isMySQL(err, overflow):
+		return false
+	case code == nullViolation, isMySQL(err, badNull):
+		return !slices.Contains(st.Args, nil)
+	default:
+		return strings.HasPrefix(code, dataException) || isMySQL(err, truncated, noDefault, wrongValue)
+	}
 }
 
 // isRepeatable reports whether the observer can ask a client's query, and gets the same answer from the same data.
