@@ -46,6 +46,12 @@ var causeGames = map[string]struct{ file, steps, moves, want string }{
 		stockFile + "param kind=redis/reentrant reentry=on\n", "acquire; acquire; read stock; release; take stock; release",
 		"aaaabtbbbba", "A was frozen",
 	},
+	"a deletion after the read": {
+		strings.Replace(jobsFile, "once <= 1: SELECT count(*) FROM payouts", "once >= 1: SELECT count(*) FROM jobs", 1) +
+			"sql INSERT INTO jobs VALUES (2, 0)\n",
+		"n = SELECT count(*) FROM jobs; if n < 2 stop; acquire; DELETE FROM jobs WHERE id = $i; release", "baaaabb",
+		"B read before it had the lock",
+	},
 	"a read of another table": {
 		jobsFile, "SELECT id FROM jobs; acquire; INSERT INTO payouts VALUES (1); release", "baaaabb", "",
 	},

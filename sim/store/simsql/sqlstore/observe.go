@@ -48,6 +48,7 @@ func (n *Node) settle(e *trace.Event) {
 			now[c.Key] = c
 		}
 	}
+	ownBefore := n.own
 	if err := n.showOwn(now); err != nil {
 		n.net.Kernel().Fail(err)
 		return
@@ -55,6 +56,11 @@ func (n *Node) settle(e *trace.Event) {
 	n.showSessionLocks(now)
 	changes := len(e.Changes)
 	n.keys.Settle(e, n.Name(), now)
+	for i := changes; i < len(e.Changes); i++ { // the deletion of a row changes data too
+		if c, row := &e.Changes[i], ownBefore[e.Changes[i].Key]; c.Deleted && row.Use == trace.ObjectData {
+			c.Use, c.Table = row.Use, row.Table
+		}
+	}
 	n.ship(slices.ContainsFunc(e.Changes[changes:], n.isData))
 	n.judge(e)
 	n.observe(e)
