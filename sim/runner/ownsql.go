@@ -97,6 +97,12 @@ func NeedsRealTime(notice trace.Fact) bool {
 	return notice.ID() == "may-not-repeat" && slices.Contains([]string{"unsure-clock", "unsure-real-time"}, notice.Args()[0].ID())
 }
 
+// HidesRace reports whether one of [Result.Notices] says that a statement has read and written in a transaction of its
+// own, which no other client could interrupt. Only the runs of a puzzle on a real server say so.
+func HidesRace(notice trace.Fact) bool {
+	return notice.ID() == "may-not-repeat" && notice.Args()[0].ID() == "unsure-autocommit"
+}
+
 // caveats returns the facts of a run's events that have one of the ids.
 func caveats(t *trace.Trace, ids ...string) (out []trace.Fact) {
 	for i := 1; i <= t.Len(); i++ {

@@ -40,6 +40,8 @@ type sightings struct {
 	deadlock      i18n.Text         // the first; see [puzzle.Board.Deadlock]
 	broken        bool              // a run has broken the goal
 	needsRealTime trace.Fact        // see [runner.NeedsRealTime]
+	hiddenRace    trace.Fact        // see [runner.HidesRace]
+	wrote         bool              // a client has committed a change
 }
 
 // observer returns a function that adds a run of a board.
@@ -52,11 +54,22 @@ func (s *sightings) observer(b *Board) func(*trace.Trace) {
 		if e := inspect.First(t, func(e *trace.Event) bool { return runner.NeedsRealTime(e.Fact) }); e != nil {
 			s.needsRealTime = e.Fact
 		}
+		if e := inspect.First(t, func(e *trace.Event) bool { return runner.HidesRace(e.Fact) }); e != nil {
+			s.hiddenRace = e.Fact
+		}
+		s.wrote = s.wrote || inspect.First(t, showsCommit) != nil
 		victim := inspect.First(t, func(e *trace.Event) bool { return e.Outcome == trace.OutcomeDeadlock })
 		if victim != nil && s.deadlock.IsZero() {
 			s.deadlock = textDeadlock.With(victim.Actor, victim.Act().Verb)
 		}
 	}
+}
+
+// showsCommit reports whether an event shows a change to a row or to the value of a rule. That need not be a statement's event:
+// the rows of a locked table show only once its lock has ended.
+func showsCommit(e *trace.Event) bool {
+	isData := func(c trace.KeyChange) bool { return c.Use == trace.ObjectData || c.Use == trace.ObjectRule }
+	return e.Fact.ID() != "initial-rows" && slices.ContainsFunc(e.Changes, isData)
 }
 
 // judge searches a board with the usual moves. If they find no win, it tries the extra ones, and then random times.
@@ -127,6 +140,10 @@ func (s solving) checkNoWin(ctx context.Context, v SolvedVariant, longest time.D
 	if err := s.checkClock(ctx, v, seen); err != nil {
 		return err
 	}
+	if seen.hiddenRace.ID() != "" {
+		return s.refuse(v, "variant %s could wrongly seem to keep %s: %v. Put that statement between BEGIN and COMMIT",
+			seen.hiddenRace.Args()[0])
+	}
 	file, err := v.tryTimes(ctx, 1, longest, seen.observer(v.Board))
 	if err != nil {
 		return cannotRun(ctx, s.sc, v.Board, err)
@@ -140,7 +157,16 @@ func (s solving) checkNoWin(ctx context.Context, v SolvedVariant, longest time.D
 			"at once, so no order shows whether %s and %s deadlock. Lock one row in each statement, or give both the same ORDER BY on a key",
 			pair[0].Text, pair[1].Text)
 	}
+	if v.tape != nil && !seen.wrote && s.aimsAtOwnRule(v) {
+		return s.refuse(v, "variant %s keeps %s only because it never commits a change, in any order. Look for a write that fails "+
+			"or is skipped, or for a missing COMMIT, with lockstep run --variant %[1]s")
+	}
 	return nil
+}
+
+// aimsAtOwnRule reports whether a variant's goal is one of the file's rules about its tables.
+func (s solving) aimsAtOwnRule(v SolvedVariant) bool {
+	return slices.ContainsFunc(s.sc.Rules, func(r script.Rule) bool { return slices.Contains(v.Rules, r.Name.Text) })
 }
 
 // FixedTimes is the advice for a file whose result may depend on a real server's clock.

@@ -116,6 +116,7 @@ func testOnMySQL(t *testing.T, url string) {
 func testVerdictsOn(ctx context.Context, t *testing.T, store, uuid, now, random string) {
 	const run = "; if n = 1 INSERT INTO runs VALUES (1)"
 	const holds = "fix false ."
+	const ifAbsent = "INSERT INTO runs SELECT id FROM jobs WHERE NOT EXISTS (SELECT 1 FROM runs)"
 	t.Run("date in a key", func(t *testing.T) {
 		file := jobs(store, "n = INSERT INTO days VALUES (CURRENT_DATE)"+run) + "sql CREATE TABLE days (day DATE PRIMARY KEY)"
 		if _, err := (Solver{}).Solve(ctx, parse(t, file)); err == nil || !strings.Contains(err.Error(), "has one in a key") {
@@ -141,17 +142,22 @@ func testVerdictsOn(ctx context.Context, t *testing.T, store, uuid, now, random 
 		"read times compared by the client": {
 			stamp + "a = SELECT changed FROM jobs; b = SELECT changed FROM jobs; if a != $b stop; " + claim, "compares times",
 		},
-		"long text":       {"UPDATE jobs SET token = repeat('x', 41); " + claim, "the database answers"},
-		"large number":    {"UPDATE jobs SET taken = 9876543210; " + claim, "the database answers"},
-		"impossible date": {"UPDATE jobs SET changed = '2030-02-30'; " + claim, "the database answers"},
-		"missing column":  {"INSERT INTO jobs (taken) VALUES (0); " + claim, "the database answers"},
-		"NULL":            {"INSERT INTO jobs (id) VALUES (NULL); " + claim, "the database answers"},
-		"NULL variable":   {claim + "; free = SELECT id FROM jobs WHERE taken = 0; INSERT INTO jobs (id) VALUES ($free)", holds},
-		"wrong type":      {"n = SELECT count(*) FROM runs; if n = 1 INSERT INTO runs VALUES ('abc'); " + claim, "the database answers"},
-		"too few columns": {"a, b = SELECT job FROM runs WHERE job = 7; " + claim, "nothing sets b"},
-		"placeholder":     {"SELECT 1 FROM jobs WHERE id IN (?); " + claim, "in place of ?"},
-		"random number":   {"SELECT 1 FROM jobs WHERE " + random + " < 0; " + claim, "gives another result each time"},
-		"unrepeatable":    {"UPDATE jobs SET token = md5(CONCAT(" + uuid + ")); " + claim, "do not always give the same result: the tables differ"},
+		"race within a statement":    {ifAbsent, "between BEGIN and COMMIT"},
+		"that race in a transaction": {"BEGIN; " + ifAbsent + "; COMMIT", map[string]string{"postgres": "fix false aabbab", "mysql": holds}[store]},
+		"missing COMMIT":             {"BEGIN; " + claim, "never commits a change"},
+		"write never runs":           {"n = UPDATE jobs SET taken = 1 WHERE taken = 7" + run, "never commits a change"},
+		"only a deletion":            {"DELETE FROM jobs", holds},
+		"long text":                  {"UPDATE jobs SET token = repeat('x', 41); " + claim, "the database answers"},
+		"large number":               {"UPDATE jobs SET taken = 9876543210; " + claim, "the database answers"},
+		"impossible date":            {"UPDATE jobs SET changed = '2030-02-30'; " + claim, "the database answers"},
+		"missing column":             {"INSERT INTO jobs (taken) VALUES (0); " + claim, "the database answers"},
+		"NULL":                       {"INSERT INTO jobs (id) VALUES (NULL); " + claim, "the database answers"},
+		"NULL variable":              {claim + "; free = SELECT id FROM jobs WHERE taken = 0; INSERT INTO jobs (id) VALUES ($free)", holds},
+		"wrong type":                 {"n = SELECT count(*) FROM runs; if n = 1 INSERT INTO runs VALUES ('abc'); " + claim, "the database answers"},
+		"too few columns":            {"a, b = SELECT job FROM runs WHERE job = 7; " + claim, "nothing sets b"},
+		"placeholder":                {"SELECT 1 FROM jobs WHERE id IN (?); " + claim, "in place of ?"},
+		"random number":              {"SELECT 1 FROM jobs WHERE " + random + " < 0; " + claim, "gives another result each time"},
+		"unrepeatable":               {"UPDATE jobs SET token = md5(CONCAT(" + uuid + ")); " + claim, "do not always give the same result: the tables differ"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, err := Solver{}.Solve(ctx, parse(t, jobs(store, c.fix)))

@@ -13,6 +13,7 @@ import (
 // file is what a run knows in advance about its statements.
 type file struct {
 	routines    []string // the statements that create functions, procedures and triggers
+	triggers    bool     // one of those creates a trigger
 	timeouts    bool     // a statement names a timeout, or may compute its name
 	definitions []string // those with which clients create or remove something, listed again each time they run
 }
@@ -29,7 +30,7 @@ var (
 
 // Patterns for outlines.
 var (
-	createsRoutine = regexp.MustCompile(`^CREATE [^(]*\b(FUNCTION|PROCEDURE|TRIGGER)\b`)
+	createsRoutine = regexp.MustCompile(`^CREATE [^(]*?\b(FUNCTION|PROCEDURE|TRIGGER)\b`)
 	defines        = regexp.MustCompile(`^(CREATE|ALTER|DROP|SAVEPOINT)\b`)
 	setsAutocommit = regexp.MustCompile(`^SET .*AUTOCOMMIT\b`)
 	disconnects    = regexp.MustCompile(`^(COMMIT|ROLLBACK)( WORK)?( AND NO CHAIN)? RELEASE\b`)
@@ -42,8 +43,8 @@ var (
 // learn takes note of any statement of the file.
 func (f *file) learn(text string) {
 	f.timeouts = f.timeouts || namesTimeout.MatchString(text)
-	if createsRoutine.MatchString(sqltext.Outline(text)) {
-		f.routines = append(f.routines, text)
+	if kind := createsRoutine.FindStringSubmatch(sqltext.Outline(text)); kind != nil {
+		f.routines, f.triggers = append(f.routines, text), f.triggers || kind[1] == "TRIGGER"
 		if migrates.MatchString(text) {
 			f.definitions = append(f.definitions, text)
 		}

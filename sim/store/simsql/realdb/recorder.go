@@ -205,6 +205,9 @@ func (r *recorder) send(number int, st simsql.Statement) {
 		r.doubtClock()
 	}
 	s := r.sessions[number]
+	if s.hidesRace(st) {
+		r.db.note(trace.NewFact("unsure-autocommit", sqltext.Printable(simsql.OneLine(st.Text))))
+	}
 	r.pinClock(s.link, sqltext.Outline(st.Text))
 	s.Do(r.masks.restore(st), func(a simsql.Answer) { r.answered(number, st, a) })
 }

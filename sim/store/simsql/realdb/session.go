@@ -74,6 +74,8 @@ var (
 	// ordinary matches those that change no table's definition, and commit nothing within a transaction.
 	ordinary = regexp.MustCompile(`^(SELECT|INSERT|UPDATE|DELETE|REPLACE|MERGE|WITH|SHOW|SAVEPOINT|RELEASE|ROLLBACK)\b`)
 	writes   = regexp.MustCompile(`^(INSERT|UPDATE|DELETE|REPLACE|MERGE|WITH|CALL)\b`)
+	// readsOtherRows matches the writes that have a subquery or a second table.
+	readsOtherRows = regexp.MustCompile(`\b(SELECT|JOIN|USING)\b|^(WITH .*)?UPDATE (.* FROM |[^=]* , )|^DELETE .* FROM [^=(]* , `)
 	// configures matches the ordinary ones that change the session.
 	configures = regexp.MustCompile(`\bSET_CONFIG \(|@`)
 	// commitsImplicitly matches those that end a transaction on MySQL, unless they are about a temporary table.
@@ -117,6 +119,13 @@ func controls(outline string) bool {
 func (s *session) writesAlone(st simsql.Statement) bool {
 	outline := sqltext.Outline(st.Text)
 	return !s.open && (writes.MatchString(outline) || strings.HasPrefix(outline, "SELECT ") && len(s.db.file.called(st.Text)) > 0)
+}
+
+// hidesRace reports whether a statement may read other rows than it writes, in a transaction of its own. In an
+// application another client can run between that read and the commit, but in a run it cannot.
+func (s *session) hidesRace(st simsql.Statement) bool {
+	f := &s.db.file
+	return s.writesAlone(st) && (readsOtherRows.MatchString(sqltext.Outline(st.Text)) || f.triggers || len(f.called(st.Text)) > 0)
 }
 
 func (s *session) send(r *request) {
