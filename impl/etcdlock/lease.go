@@ -73,13 +73,13 @@ func (t *ticket) Renew(ctx context.Context) (time.Time, error) {
 	return time.Time{}, nil
 }
 
-// Release implements lifecycle.Hold. The key of a lost lease is gone, or expires with
-// its session.
+// Release implements lifecycle.Hold.
 //
 // The delete is conditional, although a plain one is cheaper. Later tickets reuse the key, and
 // an answer does not prove that no copy is under way: a proxy may have repeated the request.
 func (t *ticket) Release(ctx context.Context, lost bool) error {
 	if lost {
+		t.abandonKey(ctx)
 		return t.notHeld()
 	}
 	t.s.stopRenewalIfLast()
@@ -100,6 +100,16 @@ func (t *ticket) Release(ctx context.Context, lost bool) error {
 		return nil // the session is alive, so an unanswered attempt has deleted the key
 	}
 	return fmt.Errorf("%w: the key is gone from etcd", lock.ErrNotHeld)
+}
+
+// abandonKey makes sure that no session renews the key of a lost lease. Usually that key is gone, or expires with its
+// session. But after a pause, the release can find the deadline passed just before the answer to a renewal extends it.
+func (t *ticket) abandonKey(ctx context.Context) {
+	if t.call.req.Fixed || !t.s.alive() || !t.s.has(t) { // nothing renews the session of a fixed lease
+		return
+	}
+	t.s.orphan(t.key)
+	t.s.detach(ctx, t)
 }
 
 func (t *ticket) notHeld() error { return fmt.Errorf("%w: %w", lock.ErrNotHeld, t.lease.Err()) }

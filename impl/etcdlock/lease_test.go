@@ -48,6 +48,21 @@ func TestDoneClosesByTheLocalDeadlineWhenRenewalsAreLost(t *testing.T) {
 	})
 }
 
+// A release can find the deadline passed just before a renewal extends the session.
+func TestALostLeaseLeavesNoKeyInALiveSession(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		l := w.locker(etcdlock.Config{TTL: 3 * time.Second})
+		lost, other := w.acquire(l, "k"), w.acquire(l, "other")
+		lost.End(lock.ErrLost)
+		if err := lost.Release(t.Context()); !errors.Is(err, lock.ErrNotHeld) {
+			t.Errorf("Release = %v, want ErrNotHeld", err)
+		}
+		w.eventually("the deletion of the lost lease's key", func() bool { return len(w.keys("k/")) == 0 })
+		w.release(other)
+	})
+}
+
 func TestAPassingRenewalErrorIsRetried(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, func(t *testing.T, w *world) {

@@ -142,6 +142,12 @@ func (s *session) attach(t *ticket, exclusive bool) bool {
 	return true
 }
 
+func (s *session) has(t *ticket) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Contains(s.tickets, t)
+}
+
 func (s *session) setRevision(t *ticket, revision int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -57,3 +57,26 @@ expect value r at end = 8
 		}
 	}
 }
+
+// A resumes at its deadline, and releases just before it reads the answer that would have extended its session.
+func TestEtcd_releaseAtTheDeadlineFreesTheLock(t *testing.T) {
+	r, err := Settings{Scenario: parse(t, `store etcd
+resource data=0
+param ttl=6s
+until 50s
+client A: acquire; work 3s; write data=1; release
+client B: at 100ms acquire; release
+fault pause A after KEEPALIVE for 5.498s
+fault pause A after KEEPALIVE#2 for 498ms
+expect A.release = not-held
+expect B.acquire = ok
+`)}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, o := range r.Expects {
+		if o.Status != Met {
+			t.Errorf("%s: %s, got %s", o.Text, o.Status, o.Got)
+		}
+	}
+}
