@@ -74,6 +74,8 @@ var (
 	// ordinary matches those that change no table's definition, and commit nothing within a transaction.
 	ordinary = regexp.MustCompile(`^(SELECT|INSERT|UPDATE|DELETE|REPLACE|MERGE|WITH|SHOW|SAVEPOINT|RELEASE|ROLLBACK)\b`)
 	writes   = regexp.MustCompile(`^(INSERT|UPDATE|DELETE|REPLACE|MERGE|WITH|CALL)\b`)
+	// namesWrite tells a WITH that writes from one that only reads.
+	namesWrite = regexp.MustCompile(`\b(INSERT|UPDATE|DELETE|REPLACE|MERGE)\b`)
 	// readsOtherRows matches the writes that have a subquery or a second table.
 	readsOtherRows = regexp.MustCompile(`\b(SELECT|JOIN|USING)\b|^(WITH .*)?UPDATE (.* FROM |[^=]* , )|^DELETE .* FROM [^=(]* , `)
 	// configures matches the ordinary ones that change the session.
@@ -124,8 +126,9 @@ func (s *session) writesAlone(st simsql.Statement) bool {
 // hidesRace reports whether a statement may read other rows than it writes, in a transaction of its own. In an
 // application another client can run between that read and the commit, but in a run it cannot.
 func (s *session) hidesRace(st simsql.Statement) bool {
-	f := &s.db.file
-	return s.writesAlone(st) && (readsOtherRows.MatchString(sqltext.Outline(st.Text)) || f.triggers || len(f.called(st.Text)) > 0)
+	f, outline := &s.db.file, sqltext.Outline(st.Text)
+	readsAndWrites := namesWrite.MatchString(outline) && (readsOtherRows.MatchString(outline) || f.triggers)
+	return s.writesAlone(st) && (readsAndWrites || len(f.called(st.Text)) > 0)
 }
 
 func (s *session) send(r *request) {

@@ -26,6 +26,7 @@ func TestHidesRace(t *testing.T) {
 
 		{function, "UPDATE t SET n = 1, note = 'SELECT' WHERE n = 0 AND id IN (1, 2)", false},
 		{"", "INSERT INTO t (id, n) VALUES (1, 0) ON CONFLICT (id) DO UPDATE SET n = t.n + 1, m = 1", false},
+		{trigger, "WITH free AS (SELECT id FROM t) SELECT count(*) FROM free", false},
 		{"", "DELETE FROM t WHERE id IN (1, 2)", false},
 		{trigger, "SELECT n FROM t WHERE id = (SELECT max(id) FROM t)", false},
 	} {
