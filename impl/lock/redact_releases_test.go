@@ -13,7 +13,7 @@ import (
 )
 
 // lastRelease is the commit whose redaction the current one must match or exceed.
-const lastRelease = "6dfd2a08"
+const lastRelease = "f91c3aa4"
 
 // TestRedact_hidesWhatReleasesHid compares Redact, Address.String and the errors of Open with
 // those of the last release, built from git.

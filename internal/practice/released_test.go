@@ -19,7 +19,9 @@ import (
 // that they point to was updated. Commit ab955ea had no exercises, and 304b3678 wrote the same files as 503d0aef.
 // So did df87767d, 9fba1f8b and 6c0c5eb8, except for the comments and the order in go.mod.
 func TestCheck_releasedFolder(t *testing.T) {
-	for _, commit := range []string{"19a8ac36", "01572ea9", "4ddd3021", "74c40cf2", "503d0aef", "780b23f4", "6dfd2a08"} {
+	for _, commit := range []string{
+		"19a8ac36", "01572ea9", "4ddd3021", "74c40cf2", "503d0aef", "780b23f4", "6dfd2a08", "f91c3aa4",
+	} {
 		t.Run(commit, func(t *testing.T) {
 			f := releasedFolder(t, commit)
 			if e, open, err := f.Hint(); err != nil || e.Number != 3 || open != 2 || !strings.HasPrefix(e.Lesson, "redis/03") {

@@ -37,13 +37,20 @@ func TestReplay_releasedPuzzles(t *testing.T) {
 // TestVerify_releasedPuzzleHolds checks that no order breaks the variant on a file's "puzzle holds" line.
 func TestVerify_releasedPuzzleHolds(t *testing.T) {
 	sweep.Wide(t)
-	const file = "6dfd2a08/puzzles/coupon.scn"
-	sc, err := script.Parse(file, compat.Read(t, file))
-	must(t, err)
-	if got := sc.PuzzleSetting(script.PuzzleHolds); !slices.Equal(got, []string{"guarded"}) {
-		t.Fatalf("the variants that must hold are %q, want guarded", got)
+	for file, holds := range map[string]string{
+		"6dfd2a08/puzzles/coupon.scn":    "guarded",
+		"f91c3aa4/puzzles/seat.scn":      "guarded", // it writes outside transactions
+		"f91c3aa4/puzzles/row-count.scn": "counted", // it is safe whether MySQL counts changed or matched rows
+	} {
+		t.Run(file, func(t *testing.T) {
+			sc, err := script.Parse(file, compat.Read(t, file))
+			must(t, err)
+			if got := sc.PuzzleSetting(script.PuzzleHolds); !slices.Equal(got, []string{holds}) {
+				t.Fatalf("the variants that must hold are %q, want %s", got, holds)
+			}
+			scenarios.Verify(t, onDisk(t, file))
+		})
 	}
-	scenarios.Verify(t, onDisk(t, file))
 }
 
 // TestReplay_releasedOnPostgres replays the files whose SQL needs a real PostgreSQL. Without one, it only parses them.

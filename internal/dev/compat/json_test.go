@@ -151,7 +151,8 @@ func TestProgress_releasedNames(t *testing.T) {
 			}
 			phases := lesson.Shown
 			for question := range lesson.Answers {
-				if question == catalog.GuessAnswer || question == catalog.SafeAnswer {
+				switch question {
+				case catalog.GuessAnswer, catalog.SafeAnswer, catalog.PatchAnswer:
 					continue
 				}
 				variant, mark, ok := strings.Cut(question, " ")
@@ -168,6 +169,9 @@ func TestProgress_releasedNames(t *testing.T) {
 			for _, phase := range phases {
 				if id == "redis/13-redlock-clock-jump" && phase == catalog.PatchPhase {
 					continue // its route has no choice, and a stored choice counts for nothing
+				}
+				if id == "why/01-local-mutex" && phase == catalog.PatchPhase {
+					continue // it has no patches, but f91c3aa4 stores the phase as shown
 				}
 				if !slices.ContainsFunc(lib.Phases(id), func(l catalog.Phase) bool { return l.Name == phase }) {
 					t.Errorf("%s has no phase %q", id, phase)

@@ -172,12 +172,15 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 	for _, r := range releases {
 		t.Run("releasedStorage/"+r.commit, func(t *testing.T) { r.visitStorage(visitor{b.For(t), t, v.root}) })
 	}
-	for _, r := range []release{withFinale, withPuzzles, withGames, withMarks} {
+	for _, r := range []release{withFinale, withPuzzles, withGames, withMarks, withPatches} {
 		t.Run("releasedLinks/"+r.commit, func(t *testing.T) { r.visitLinks(visitor{b.For(t), t, v.root}) })
 	}
-	for _, r := range []release{withGames, withMarks} {
+	for _, r := range []release{withGames, withMarks, withPatches} {
 		t.Run("releasedWins/"+r.commit, func(t *testing.T) { r.visitWins(visitor{b.For(t), t, v.root}) })
 	}
+	t.Run("releasedStorage/"+withPatches.commit, func(t *testing.T) {
+		withPatches.visitPatches(visitor{b.For(t), t, v.root})
+	})
 	t.Run("releasedStorage/"+withMarks.commit, func(t *testing.T) {
 		withMarks.visitHalfPlayed(visitor{b.For(t), t, v.root})
 	})

@@ -72,6 +72,9 @@ var withGames = release{commit: "780b23f4"}
 // withMarks is the first release that stores the finale's marks as answers.
 var withMarks = release{commit: "6dfd2a08"}
 
+// withPatches is the first release that stores the first choice of a patch as the answer "patch".
+var withPatches = release{commit: "f91c3aa4"}
+
 // read returns a file that was recorded from the release's site.
 func (r release) read(v visitor, name string) []byte {
 	return compat.Read(v.t, r.commit+"/"+name)
@@ -112,6 +115,11 @@ var mergedScreens = map[string]map[string]view{
 	},
 }
 
+// predatesMerge reports whether [mergedScreens] applies to the release's links.
+func (r release) predatesMerge() bool {
+	return slices.Contains([]string{withFinale.commit, withPuzzles.commit, withGames.commit}, r.commit)
+}
+
 // visitLinks opens the release's links to the screens of duels. A puzzle opens in place of its lesson's dial.
 func (r release) visitLinks(v visitor) {
 	const follow = `new Promise(done => {
@@ -138,7 +146,7 @@ func (r release) visitLinks(v visitor) {
 		if link.Screen == "dial move" && duelOf(v.t, id).Rounds[catalog.WinRound] != nil {
 			link.Screen, link.Option = "puzzle 0", ""
 		}
-		if now, ok := mergedScreens[id][link.Screen]; ok && r.commit != withMarks.commit {
+		if now, ok := mergedScreens[id][link.Screen]; ok && r.predatesMerge() {
 			link.Move, link.Screen = now.Move, now.Screen
 		}
 		var got view
@@ -281,4 +289,54 @@ func (r release) visitHalfPlayed(v visitor) {
 		v.Press(remaining)
 		v.finds(`!!document.querySelector("#headline .win")`)
 	}
+}
+
+// visitPatches returns with the local storage of a reader who has chosen right and wrong patches, and checks the
+// marks that the release showed for each lesson.
+func (r release) visitPatches(v visitor) {
+	type marks struct {
+		Done, Unaided bool // on the front page
+		Again         bool // listed on the result as worth another look
+	}
+	lessons := map[string]marks{
+		"why/01-local-mutex":            {Done: true, Unaided: true},              // it has no patches
+		"redis/01-setnx-expire-crash":   {Done: true, Unaided: true},              // the right patch first
+		"redis/02-del-mis-delete":       {Done: true, Unaided: true, Again: true}, // a wrong patch first
+		"redis/05-watchdog":             {Done: true},                             // a hint, the right patch first
+		"redis/15-long-pause":           {},                                       // never opened
+		"fencing/01-stale-write":        {Done: true, Unaided: true, Again: true}, // the right patch, a wrong "safe"
+		"redis/09-failover":             {Done: true},                             // a hint, a wrong patch, corrected
+		"zookeeper/02-herd":             {Done: true, Again: true},                // no guess, a wrong patch first
+		"zookeeper/04-middle-leaves":    {Unaided: true, Again: true},             // left after a wrong patch
+		"etcd/05-revision-as-token":     {Done: true, Unaided: true, Again: true}, // a wrong patch, called safe
+		"consul/02-session-invalidated": {Done: true},                             // only Enter
+		"why/03-lock-and-transaction":   {Done: true, Again: true},                // a hint, a wrong patch first
+		"database/04-for-update":        {},                                       // left in its puzzle
+	}
+	v.visit(Index)
+	v.Eval(fmt.Sprintf("localStorage.clear(); Object.assign(localStorage, %s); 0", r.read(v, "storage.json")), nil)
+	for id := range lessons {
+		v.visit(coursePath(id)) // a lesson's page drops the answers that it does not know
+	}
+
+	v.visit("finale.html#lang=en")
+	v.endsFinale()
+	var again []string
+	v.Eval(`[...document.querySelectorAll("#again a")].map(a => a.dataset.lesson)`, &again)
+	v.visit(Index + "#lang=en")
+	for id, want := range lessons {
+		got := marks{Again: slices.Contains(again, id)}
+		link := fmt.Sprintf(`document.querySelector('#path [data-lesson=%q]')`, id)
+		v.Eval(link+`.matches(".done")`, &got.Done)
+		v.Eval(link+`.textContent.includes("solved without help")`, &got.Unaided)
+		if got != want {
+			v.t.Errorf("%s has the marks %+v, want %+v", id, got, want)
+		}
+	}
+
+	v.visit(coursePath("zookeeper/04-middle-leaves"))
+	v.finds(`lockstep.now().screen == "mend"`)
+	v.visit(coursePath("database/04-for-update"))
+	v.Press("bba")
+	v.sees("#headline", "You broke it!")
 }

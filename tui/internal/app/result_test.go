@@ -134,6 +134,47 @@ func TestResult_releasedGuesses(t *testing.T) {
 	}
 }
 
+// TestResult_releasedPatches checks the marks that f91c3aa4 showed for each lesson in its progress file.
+func TestResult_releasedPatches(t *testing.T) {
+	type marks struct {
+		done    bool // ticked on the start screen
+		unaided bool // listed on the result as broken without help
+		again   bool // listed on the result as worth another look
+	}
+	a := returning(t, "f91c3aa4/progress.json")
+	screentest.Resize(a, 120, 50)
+	a.PopAll()
+	home.Push(a, "")
+	start := strings.Split(screentest.Seen(a), "\n")
+	board.Open(a, catalog.AfterID)
+	unaided, again, _ := strings.Cut(screentest.Seen(a), catalog.MissedTitle.En)
+
+	for id, want := range map[string]marks{
+		"why/01-local-mutex":            {done: true, unaided: true},              // it has no patches
+		"redis/01-setnx-expire-crash":   {done: true, unaided: true},              // the right patch first
+		"redis/02-del-mis-delete":       {done: true, unaided: true, again: true}, // a wrong patch first
+		"redis/05-watchdog":             {done: true},                             // a hint, the right patch first
+		"redis/15-long-pause":           {},                                       // never opened
+		"fencing/01-stale-write":        {done: true, unaided: true, again: true}, // the right patch, a wrong "safe"
+		"redis/09-failover":             {done: true},                             // a hint, a wrong patch, corrected
+		"zookeeper/02-herd":             {done: true, again: true},                // no guess, a wrong patch first
+		"zookeeper/04-middle-leaves":    {unaided: true, again: true},             // left after a wrong patch
+		"etcd/05-revision-as-token":     {done: true, unaided: true, again: true}, // a wrong patch, called safe
+		"consul/02-session-invalidated": {done: true},                             // only enter
+		"why/03-lock-and-transaction":   {done: true, again: true},                // a hint, a wrong patch first
+		"database/04-for-update":        {},                                       // left in its puzzle
+	} {
+		title := a.Chapters.Find(id).Title
+		ticked := func(line string) bool {
+			return strings.HasPrefix(strings.TrimSpace(line), "✓") && strings.Contains(line, title)
+		}
+		got := marks{slices.ContainsFunc(start, ticked), strings.Contains(unaided, title), strings.Contains(again, title)}
+		if got != want {
+			t.Errorf("%s has the marks %+v, want %+v", id, got, want)
+		}
+	}
+}
+
 func TestStartScreen_wayOn(t *testing.T) {
 	a, course := newcomer(t), syllabus.Path()
 	// continues opens the start screen as on another day, and presses enter.

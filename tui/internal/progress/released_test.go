@@ -209,6 +209,24 @@ func TestOpen_releasedPredictions(t *testing.T) {
 	wantFile(t, path, string(data))
 }
 
+// TestOpen_releasedPatches reads a file of f91c3aa4, which also stores the first choice of a patch.
+func TestOpen_releasedPatches(t *testing.T) {
+	data := compat.Read(t, "f91c3aa4/progress.json")
+	path := fileWith(t, string(data))
+	s := open(t, path)
+
+	wantEqual(t, s.Lesson("redis/02-del-mis-delete"), LessonState{
+		Done: true, Broke: true, Answers: map[string]Guess{"patch": Wrong}, Shown: []string{"move", "mend"},
+	})
+	wantEqual(t, s.Lesson("redis/09-failover").Answers, map[string]Guess{"patch": Corrected})
+	wantEqual(t, s.Lesson("fencing/01-stale-write").Answers, map[string]Guess{"patch": Right, "safe": Wrong})
+
+	must(t, os.Remove(path))
+	s.SetStill(false)
+	wantNone(t, s.Save())
+	wantFile(t, path, string(data))
+}
+
 // The player of 19a8ac36 ignores unknown fields, but does not save to a file of a higher version.
 func TestSetTheme_keepsTheReleasedVersion(t *testing.T) {
 	path := fileWith(t, `{"version": 1}`)

@@ -11,7 +11,7 @@ import (
 )
 
 // lastRelease is the commit whose processes must share their locks with the current ones.
-const lastRelease = "6dfd2a089d1e56786be8659a5a1d8dc3ed79a99b"
+const lastRelease = "f91c3aa4bac5fd4d5e3734498b449380942b64bf"
 
 // buildReleased builds the worker against the source of lastRelease.
 // An overlay adds this package, so the cached source stays as it was committed. The worker uses
