@@ -15,7 +15,6 @@ var outsideTheGate = map[string]string{
 	// These start clusters or a pooler, and wait for timeouts in real time.
 	"impl/consullock/deployment_unix_test.go":     "deployments",
 	"impl/drivers/pgbouncer_test.go":              "deployments",
-	"impl/drivers/redis_silent_test.go":           "deployments",
 	"impl/internal/survival/scene_test.go":        "deployments",
 	"impl/redislock/cluster_test.go":              "deployments",
 	"impl/zklock/members_unix_test.go":            "deployments",

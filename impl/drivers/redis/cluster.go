@@ -32,7 +32,7 @@ type slotsTimeout struct {
 // cluster whose nodes are all slow still works.
 func (h *slotsTimeout) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
 	return func(ctx context.Context, cmd redis.Cmder) error {
-		if _, ok := cmd.(*redis.ClusterSlotsCmd); !ok {
+		if cmd.Name() != "cluster" { // go-redis sends CLUSTER SHARDS, and CLUSTER SLOTS if that is refused
 			return next(ctx, cmd)
 		}
 		if h.failures.Load()+1 < max(h.seeds, h.nodes.Load()) {

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"github.com/redis/go-redis/v9"
@@ -48,6 +49,9 @@ func (l *Locker) isOutage(err error) bool {
 	if partial, ok := errors.AsType[PartialError](err); ok {
 		return partial.Retryable(l.isOutage)
 	}
+	if errors.Is(err, redis.ErrClusterTopologyUnhealthy) { // the cluster itself has reported its failed primary
+		return true
+	}
 	if noServer(err) || hasCode(err, demoted...) || l.keeper.Disconnected(err) {
 		// Before the first answer these mean a wrong address, or a server that wants TLS.
 		return l.keeper.HasReached()
@@ -59,13 +63,18 @@ func poolBusy(err error) bool {
 	return errors.Is(err, redis.ErrPoolTimeout) || errors.Is(err, redis.ErrPoolExhausted)
 }
 
-// noServer reports whether go-redis has found no server for a request: no sentinel has
-// named a primary, or all shards of a Ring are down. It has no types for these errors.
+// noServerTexts identify the errors of [noServer] for which go-redis exports no stable name.
+var noServerTexts = []string{
+	"all sentinels specified in configuration are unreachable", "all ring shards are down", "cluster has no nodes",
+	"multidb: no healthy database available",
+}
+
+// noServer reports whether go-redis has found no server for a request, for example because no
+// sentinel has named a primary, or because a cluster has marked the key's primary as failed.
 func noServer(err error) bool {
 	if err == nil {
 		return false
 	}
-	return errors.Is(err, errUnknownPrimary) ||
-		strings.Contains(err.Error(), "all sentinels specified in configuration are unreachable") ||
-		strings.Contains(err.Error(), "all ring shards are down")
+	return errors.Is(err, errUnknownPrimary) || errors.Is(err, redis.ErrClusterTopologyUnhealthy) ||
+		slices.ContainsFunc(noServerTexts, func(text string) bool { return strings.Contains(err.Error(), text) })
 }

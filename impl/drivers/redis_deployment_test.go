@@ -2,7 +2,9 @@ package drivers_test
 
 import (
 	"context"
+	"errors"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -11,7 +13,6 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
-	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 // sentinelClients connect by URL, and with the options that the docs advise for one's own client.
@@ -44,7 +45,6 @@ func lockOnce(t *testing.T, l lock.Locker, key string) {
 }
 
 func TestDeployment_sentinelSilentAtStart(t *testing.T) {
-	sweep.Only(t)
 	t.Parallel()
 	primary := realserver.Redis(t)
 	primary.Replica(t)
@@ -65,7 +65,6 @@ func watchedGroup(t *testing.T) (primary, replica, first, second *realserver.Red
 }
 
 func TestDeployment_sentinelFreezesWithThePrimary(t *testing.T) {
-	sweep.Only(t)
 	t.Parallel()
 	for name, connect := range sentinelClients {
 		t.Run(name, func(t *testing.T) {
@@ -87,7 +86,6 @@ func TestDeployment_sentinelFreezesWithThePrimary(t *testing.T) {
 
 // The old primary keeps granting locks, so no failed request makes the client look for another.
 func TestDeployment_sentinelSilentInASwitchover(t *testing.T) {
-	sweep.Only(t)
 	t.Parallel()
 	primary, replica, first, second := watchedGroup(t)
 	primary.Do(t, "ACL", "SETUSER", "default", "-slaveof", "-replicaof", "-client|kill")
@@ -105,7 +103,6 @@ func TestDeployment_sentinelSilentInASwitchover(t *testing.T) {
 }
 
 func TestDeployment_clusterSeedSilent(t *testing.T) {
-	sweep.Only(t)
 	t.Parallel()
 	nodes := realserver.RedisCluster(t, 2)
 	nodes[0].Do(t, "CONFIG", "SET", "cluster-node-timeout", time.Hour.Milliseconds()) // it keeps serving its slots
@@ -125,7 +122,6 @@ func TestDeployment_clusterSeedSilent(t *testing.T) {
 }
 
 func TestDeployment_clusterSeedsAllSlow(t *testing.T) {
-	sweep.Only(t)
 	t.Parallel()
 	nodes := realserver.RedisCluster(t, 2)
 	for _, node := range nodes {
@@ -134,8 +130,68 @@ func TestDeployment_clusterSeedsAllSlow(t *testing.T) {
 	lockOnce(t, open(t, "redis+cluster://"+nodes[0].Addr()+","+nodes[1].Addr()+"?dial=10s"), "job")
 }
 
+// The replica waits for the test, so that every client finds the primary marked as failed.
+func TestDeployment_clusterPrimaryCrashes(t *testing.T) {
+	t.Parallel()
+	nodes := realserver.RedisCluster(t, 3)
+	primary, replica := nodes[0], nodes[0].ClusterReplica(t, nodes)
+	replica.Do(t, "CONFIG", "SET", "cluster-replica-no-failover", "yes")
+	seeds := []string{nodes[1].Addr(), nodes[2].Addr()}
+	url := "redis+cluster://" + strings.Join(seeds, ",") + untimed
+	ownClient := func() *redis.ClusterClient {
+		return redis.NewClusterClient(&redis.ClusterOptions{Addrs: seeds, ReadTimeout: time.Second, MaxRetries: -1})
+	}
+
+	const held = "{b}held" // the tag puts a key on the first primary
+	lease := start(t, open(t, url), held)()
+	queued := start(t, open(t, url), held)
+	replica.Await(t, "2", "DBSIZE") // the lock and its queue
+	informed := ownClient()
+	lockers := map[string]lock.Locker{"URL": open(t, url), "own client": mutexOn(t, informed)}
+	for name, l := range lockers {
+		lockOnce(t, l, "{b}"+name)
+	}
+
+	primary.Kill()
+	for _, node := range nodes[1:] {
+		node.Do(t, "CONFIG", "SET", "cluster-node-timeout", 2000)
+	}
+	for _, node := range nodes[1:] {
+		node.Await(t, "master,fail ", "CLUSTER", "NODES")
+		node.Do(t, "CONFIG", "SET", "cluster-node-timeout", time.Minute.Milliseconds()) // the others must not fail too
+	}
+	must(t, informed.ForEachMaster(t.Context(), func(context.Context, *redis.Client) error { return nil })) // reloads
+	if _, err := informed.MasterForKey(t.Context(), held); !errors.Is(err, redis.ErrClusterTopologyUnhealthy) {
+		t.Fatalf("go-redis reports the failed primary with %v, which this test no longer covers", err)
+	}
+	lockers["new URL"], lockers["new own client"] = open(t, url), mutexOn(t, ownClient())
+
+	var waiters []func() lock.Lease
+	for name, l := range lockers {
+		waiters = append(waiters, startInOutage(t, l, "{b}"+name))
+	}
+	replica.Do(t, "CLUSTER", "FAILOVER", "TAKEOVER")
+	for _, granted := range waiters {
+		must(t, granted().Release(t.Context()))
+	}
+	renewed(t, lease)
+	handOver(t, lease, queued)
+}
+
+// startInOutage is like start, but returns only when the call has reported an outage or has ended.
+func startInOutage(t *testing.T, l lock.Locker, key string) func() lock.Lease {
+	reported := make(chan struct{})
+	report := sync.OnceFunc(func() { close(reported) })
+	granted := start(t, l, key, lock.WithObserver(lock.ObserverFunc(func(_ context.Context, e lock.Event) {
+		if e.Kind == lock.EventWarning || e.Kind == lock.EventNotAcquired || e.Kind == lock.EventAcquired {
+			report()
+		}
+	})))
+	<-reported
+	return granted
+}
+
 func TestDeployment_redlockServerSilent(t *testing.T) {
-	sweep.Only(t)
 	t.Parallel()
 	silent, second, third := realserver.Redis(t), realserver.Redis(t), realserver.Redis(t)
 	silent.Freeze(t)
