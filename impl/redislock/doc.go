@@ -73,7 +73,7 @@
 //   - a user without INFO, or a wrapper that hides a *redis.ClusterClient: lock.RiskEviction
 //   - a [Redlock] that has the same server twice: lock.RiskDataLoss
 //   - a replica that accepts writes: lock.RiskReplica
-//   - a redis.Ring with several shards: lock.RiskSeveralServers
+//   - a redis.Ring with several shards, a redis.MultiDBClient or a redis.AutoPipeliner: lock.RiskSeveralServers
 //
 // It also refuses a user who may not run the scripts, the commands of a release or, with
 // Config.Fencing, TIME. A shard of a cluster or a server of a [Redlock] that is down at first is

@@ -94,6 +94,40 @@ func mutexOn(rdb redislock.Client) func(redislock.Config) (*redislock.Mutex, err
 	return func(cfg redislock.Config) (*redislock.Mutex, error) { return redislock.New(rdb, cfg) }
 }
 
+// multiDBClient has the methods of a type that embeds *redis.MultiDBClient, without the time to compile them all.
+type multiDBClient interface {
+	redislock.Client
+	redis.MultiDBCtrl
+}
+
+func multiDB(t *testing.T, servers ...*realserver.RedisServer) *redis.MultiDBClient {
+	var options redis.MultiDBOptions
+	for _, s := range servers {
+		options.Clients = append(options.Clients, redis.MultiDBClientConfig{
+			Options: &redis.Options{Addr: s.Addr(), ReadTimeout: patience}, SkipInitialHealthCheck: true,
+		})
+	}
+	rdb := must(redis.NewMultiDBClient(t.Context(), &options))
+	t.Cleanup(func() { _ = rdb.Close() })
+	return rdb
+}
+
+// An asynchronous AutoPipeliner returns from Process before the reply, which must not lift the request's limit.
+func TestTryAcquire_asyncAutoPipelinerOnSilentServer(t *testing.T) {
+	t.Parallel()
+	server := realserver.Redis(t)
+	rdb := redis.NewClient(&redis.Options{Addr: server.Addr(), ReadTimeout: patience})
+	defer rdb.Close()
+	cfg := redislock.Config{RequestTimeout: time.Second, Accept: lock.RiskSeveralServers}
+	m := must(redislock.New(must(rdb.AsyncAutoPipeline()), cfg))
+	defer m.Close()
+	release(t, startOn(t.Context(), m, key).granted(t))
+	defer server.Freeze(t)()
+	if _, err := m.TryAcquire(t.Context(), key); !errors.Is(err, context.DeadlineExceeded) {
+		t.Errorf("TryAcquire = %v, want the end of its own time, not of the client's ReadTimeout", err)
+	}
+}
+
 // noPolicy is a client whose server leaves maxmemory_policy out of INFO, as a hosted one may.
 type noPolicy struct{ redislock.Client }
 
@@ -158,6 +192,14 @@ func TestServerCheck(t *testing.T) {
 			halved := ring(map[string]string{"a": server.Addr(), "down": third.Addr()})
 			eventually(t, "the Ring gives a shard up", func() bool { return halved.Len() == 1 })
 			checkRefused(t, lock.RiskSeveralServers, "a Ring", mutexOn(halved))
+		})
+		t.Run("several databases", func(t *testing.T) {
+			for _, servers := range [][]*realserver.RedisServer{{server}, {server, other}} {
+				rdb := multiDB(t, servers...)
+				checkRefused(t, lock.RiskSeveralServers, "a MultiDBClient", mutexOn(rdb))
+				checkRefused(t, lock.RiskSeveralServers, "a MultiDBClient", mutexOn(struct{ multiDBClient }{rdb}))
+				checkRefused(t, lock.RiskSeveralServers, "an AutoPipeliner", mutexOn(must(rdb.AutoPipeline())))
+			}
 		})
 
 		replica := server.Replica(t)

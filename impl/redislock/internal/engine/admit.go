@@ -75,8 +75,8 @@ func (a *admissions) checkFirst(ctx context.Context) (lifecycle.Verdict, error) 
 
 // checkClient checks all servers of c's client, of which one must answer.
 func (a *admissions) checkClient(ctx context.Context, c Conn) error {
-	if c.ringSize() > 1 && a.locker.cfg.Accept&lock.RiskSeveralServers == 0 {
-		return refusal{lifecycle.Unless(0, lock.RiskSeveralServers, errRing)}
+	if cause := c.movesKeys(); cause != nil && a.locker.cfg.Accept&lock.RiskSeveralServers == 0 {
+		return refusal{lifecycle.Unless(0, lock.RiskSeveralServers, cause)}
 	}
 	listing, cancel := c.clk.WithTimeout(ctx, lifecycle.CheckTimeout(a.locker.cfg.RequestTimeout))
 	defer cancel()

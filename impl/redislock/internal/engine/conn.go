@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -129,7 +130,7 @@ func (c Conn) send(ctx context.Context, args []any) *redis.Cmd {
 
 func (c Conn) process(ctx context.Context, args []any) *redis.Cmd {
 	cmd := noRetry{redis.NewCmd(ctx, args...)}
-	err := c.rdb.Process(ctx, cmd) // cmd has the error too
+	err := cmp.Or(c.rdb.Process(ctx, cmd), cmd.Err()) // an asynchronous AutoPipeliner waits for the reply in Err
 	if err == nil || err == redis.Nil {
 		return cmd.Cmd
 	}

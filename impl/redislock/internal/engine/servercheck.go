@@ -35,6 +35,10 @@ var (
 	// The comment of redis.Ring: it is for those who "can tolerate losing data".
 	errRing = errors.New("a Ring moves keys to other servers when it misses a shard, and a held lock is free there: " +
 		"use a client of one server or of a cluster")
+	errMultiDB = errors.New("a MultiDBClient fails over to another database by itself, and a held lock may be free " +
+		"there: use a client of one database")
+	errAutoPipeliner = errors.New("an AutoPipeliner hides its client, which may fail over to another database: " +
+		"pass the client itself")
 )
 
 // Needs lists what a kind of lock requires of the check of its servers.

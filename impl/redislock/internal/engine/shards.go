@@ -27,6 +27,16 @@ type ring interface {
 // single is a *redis.Client, or a type that embeds one.
 type single interface{ Options() *redis.Options }
 
+// multiDB is a *redis.MultiDBClient, or a type that embeds one. go-redis calls that API experimental,
+// so naming its types could break the build of a program that has a later version.
+type multiDB interface{ ActiveDatabaseID() int }
+
+// autoPipeliner is a *redis.AutoPipeliner, or a type that embeds one. That API is experimental too.
+type autoPipeliner interface {
+	IsBlocking() bool
+	WaitClosed() error
+}
+
 // Shard returns the client of the server that stores key, or nil if rdb is neither a
 // cluster client nor a Ring.
 func Shard(ctx context.Context, rdb Client, key string) (*redis.Client, error) {
@@ -37,6 +47,20 @@ func Shard(ctx context.Context, rdb Client, key string) (*redis.Client, error) {
 		return r.GetShardClientForKey(key)
 	}
 	return nil, nil
+}
+
+// movesKeys returns an error if c's client may by itself send a key to a server that lacks its lock.
+func (c Conn) movesKeys() error {
+	switch c.rdb.(type) {
+	case multiDB: // even with one database, because AddDatabase can add another
+		return errMultiDB
+	case autoPipeliner:
+		return errAutoPipeliner
+	}
+	if c.ringSize() > 1 {
+		return errRing
+	}
+	return nil
 }
 
 // ringSize returns the number of shards if c's client is a Ring, and otherwise 0. The options
