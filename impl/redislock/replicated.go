@@ -86,14 +86,12 @@ func (w waitClient) Process(ctx context.Context, cmd redis.Cmder) error {
 		server = shard
 	}
 	var reached *redis.Cmd
-	_, err := server.Pipelined(ctx, func(p redis.Pipeliner) error { // the write and WAIT, on one connection
+	// The write and WAIT go over one connection. Each command gets its own error.
+	_, _ = server.Pipelined(ctx, func(p redis.Pipeliner) error {
 		_ = p.Process(ctx, cmd)
 		reached = p.Do(ctx, "WAIT", w.replicas, w.waitTimeout(ctx).Milliseconds())
 		return nil
 	})
-	if err != nil && cmd.Err() == nil && reached.Err() == nil {
-		cmd.SetErr(err) // go-redis sets a login error on no command
-	}
 	if err := cmd.Err(); err != nil {
 		return err
 	}

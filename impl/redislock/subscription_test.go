@@ -249,7 +249,7 @@ func TestAcquire_ring(t *testing.T) {
 	})
 }
 
-// closingRing is closed just before it subscribes, which makes go-redis panic.
+// closingRing is closed just before it subscribes.
 type closingRing struct{ ringClient }
 
 func (r closingRing) Subscribe(ctx context.Context, channels ...string) *redis.PubSub {

@@ -37,7 +37,7 @@ func (s *subscriber) write() {
 	for c := s.next(); c != nil; c = s.next() {
 		first, received := conn == nil, s.receivedCount()
 		conn = s.send(conn, c)
-		if first && conn != nil {
+		if first {
 			reading := conn
 			helpers = append(helpers, lifecycle.Spawn(s.clk, func() { s.read(reading) }))
 			if s.followsSentinel() {
@@ -84,7 +84,7 @@ func (s *subscriber) send(conn *redis.PubSub, c *subCommand) *redis.PubSub {
 	defer cancel()
 	switch {
 	case conn == nil:
-		return s.connect(ctx, c.channels)
+		return s.rdb.Subscribe(ctx, c.channels...)
 	case c.unsubscribe:
 		_ = conn.Unsubscribe(ctx, c.channels...)
 	default:

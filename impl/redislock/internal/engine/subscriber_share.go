@@ -6,8 +6,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/redis/go-redis/v9"
-
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
@@ -49,15 +47,6 @@ func (p pubsub) open(timeout time.Duration) *subscriber {
 	}
 	p.clk.Go(s.write)
 	return s
-}
-
-// connect subscribes on a new connection. It returns nil for a Ring that is closed
-// or has no server left, which go-redis reports with a panic.
-func (p pubsub) connect(ctx context.Context, channels []string) *redis.PubSub {
-	if p.ring {
-		defer func() { _ = recover() }()
-	}
-	return p.rdb.Subscribe(ctx, channels...)
 }
 
 // dropIdle ends the subscriptions that linger.
