@@ -15,7 +15,6 @@ import (
 	"github.com/redis/go-redis/v9"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
@@ -57,7 +56,7 @@ func onRedis(ctx context.Context) error {
 }
 
 func inTable(ctx context.Context) error {
-	db := must(sqlite.Open(ctx, sqlite.Config{Clock: clock.Real()}))
+	db := must(sqlite.Open(ctx, sqlite.Config{}))
 	defer db.Close()
 	must(db.Exec("CREATE TABLE locks (name text PRIMARY KEY, owner text, token bigint, expires_ms bigint)"))
 	return intable.Lock{DB: db.DB, Key: "job", TTL: ttl, Poll: poll}.Do(ctx, report("table"))

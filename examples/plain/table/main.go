@@ -13,7 +13,6 @@ import (
 	"github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-sim/lockstep/examples/plain/internal/example"
-	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
 	"github.com/lockstep-sim/lockstep/impl/plain/intable"
 )
@@ -27,7 +26,7 @@ func main() { example.Main("postgres://user@localhost/app", run) }
 
 func run(address string) error {
 	if address == "" {
-		db, err := sqlite.Open(context.Background(), sqlite.Config{Clock: clock.Real()}) // it has now_ms
+		db, err := sqlite.Open(context.Background(), sqlite.Config{}) // it has now_ms
 		if err != nil {
 			return err
 		}

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/apps/seats"
-	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
 	"github.com/lockstep-sim/lockstep/sim/locksource"
 )
@@ -36,7 +35,7 @@ func TestBook_latePayer(t *testing.T) {
 		{13 * time.Minute, nil, seats.ErrTaken},    // sold, although the hold is over
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			database, err := sqlite.NewConnector(sqlite.Config{Clock: clock.Real()})
+			database, err := sqlite.NewConnector(sqlite.Config{})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -27,8 +27,8 @@ type Config struct {
 	// Path is the database file. Empty or [Memory] means a database in memory, which ends
 	// with Close.
 	Path string
-	// Clock supplies the time to statements, for tests and simulators. They can read it with
-	// now_ms(), in milliseconds since 1970. Nil means SQLite's own clock, and no such function.
+	// Clock supplies the time to statements, which can read it with now_ms(), in milliseconds
+	// since 1970. It is for tests and simulators; nil means the machine's clock.
 	Clock clock.Clock
 	// BusyTimeout is how long a statement waits for another connection's
 	// write before it fails with SQLITE_BUSY. The default is 2 s; a negative
@@ -84,14 +84,12 @@ func DialectFor(cfg Config) dialect.Dialect {
 // database in memory lives only while at least one connection is open.
 func NewConnector(cfg Config) (driver.Connector, error) {
 	drv := new(modernc.Driver)
-	if cfg.Clock != nil {
-		now := func(*modernc.FunctionContext, []driver.Value) (driver.Value, error) {
-			return cfg.Clock.Now().UnixMilli(), nil
-		}
-		for _, name := range []string{nowFunction, "now_ms"} {
-			if err := drv.RegisterScalarFunction(name, 0, now); err != nil {
-				return nil, fmt.Errorf("embedded sqlite: register %s: %w", name, err)
-			}
+	now := func(*modernc.FunctionContext, []driver.Value) (driver.Value, error) {
+		return clock.Or(cfg.Clock).Now().UnixMilli(), nil
+	}
+	for _, name := range []string{nowFunction, "now_ms"} {
+		if err := drv.RegisterScalarFunction(name, 0, now); err != nil {
+			return nil, fmt.Errorf("embedded sqlite: register %s: %w", name, err)
 		}
 	}
 	if cfg.Path != "" && cfg.Path != Memory && !filepath.IsAbs(cfg.Path) && !os.IsPathSeparator(cfg.Path[0]) {

@@ -140,10 +140,12 @@ func TestTheDatabasesOwnClockIsThatOfTheMachine(t *testing.T) {
 	if db.Dialect != dialect.SQLite() {
 		t.Errorf("dialect %+v, want the plain one", db.Dialect)
 	}
-	before := time.Now().UnixMilli()
-	now := query[int64](t, db, "SELECT "+db.Dialect.Now())
-	if after := time.Now().UnixMilli(); now < before-1 || now > after+1 {
-		t.Errorf("now is %d, not between %d and %d", now, before, after)
+	for _, expression := range []string{db.Dialect.Now(), "now_ms()"} {
+		before := time.Now().UnixMilli()
+		now := query[int64](t, db, "SELECT "+expression)
+		if after := time.Now().UnixMilli(); now < before-1 || now > after+1 {
+			t.Errorf("%s is %d, not between %d and %d", expression, now, before, after)
+		}
 	}
 }
 
