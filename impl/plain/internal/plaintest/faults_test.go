@@ -5,10 +5,13 @@ import (
 	"database/sql"
 	"errors"
 	"net/http"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/go-zookeeper/zk"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
 	zkd "github.com/lockstep-sim/lockstep/impl/embedded/zk"
@@ -171,4 +174,15 @@ func TestDo_lateListOnZooKeeper(t *testing.T) {
 		})
 		wantError(t, "Do", err, onzookeeper.ErrLost)
 	})
+}
+
+func TestDo_missingParentOnZooKeeper(t *testing.T) {
+	test := func(t *testing.T, s server) {
+		err := s.connect("onzookeeper", nil)(settings{Key: "orders/lock", TTL: ttl})(t.Context(), nothing)
+		if !errors.Is(err, zk.ErrNoNode) || !strings.Contains(err.Error(), " /locks/orders: ") {
+			t.Errorf("Do = %v, want ErrNoNode with the path of the parent", err)
+		}
+	}
+	t.Run("embedded", func(t *testing.T) { synctest.Test(t, func(t *testing.T) { test(t, embeddedZooKeeper(t)) }) })
+	t.Run("real", func(t *testing.T) { test(t, realZooKeeper(t)) })
 }

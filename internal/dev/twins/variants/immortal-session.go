@@ -8,6 +8,7 @@ package variants
 import (
 	"context"
 	"errors"
+	"fmt"
 	"path"
 	"slices"
 	"time"
@@ -86,7 +87,7 @@ func (l ImmortalSessionLock) join(conn *zk.Conn) (string, error) {
 	// Nobody has used this lock yet. Create the queue, and then our node.
 	_, err = conn.Create(l.Key, nil, zk.FlagPersistent, acl)
 	if err != nil && err != zk.ErrNodeExists {
-		return "", err
+		return "", fmt.Errorf("create in %s: %w", path.Dir(l.Key), err)
 	}
 	return conn.Create(l.Key+"/lock-", nil, flags, acl)
 }

@@ -9,6 +9,7 @@ import "github.com/lockstep-sim/lockstep/sim/internal/twin"
 import (
 	"context"
 	"errors"
+	"fmt"
 	"path"
 	"slices"
 	"time"
@@ -103,7 +104,7 @@ func (l PredecessorGoneLock) join(conn *twin.ZooKeeper) (string, error) {
 	// Nobody has used this lock yet. Create the queue, and then our node.
 	_, err = conn.Create(l.Key, nil, zk.FlagPersistent, acl)
 	if err != nil && err != zk.ErrNodeExists {
-		return "", err
+		return "", fmt.Errorf("create in %s: %w", path.Dir(l.Key), err)
 	}
 	return conn.Create(l.Key+"/lock-", nil, flags, acl)
 }
