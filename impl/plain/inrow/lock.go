@@ -48,7 +48,7 @@ func (l Lock) DoTx(ctx context.Context, work TxWork) error {
 	}
 	defer tx.Rollback() //nolint:errcheck // fails after a commit
 
-	// Wait is for the lock, and must not limit the statements of work.
+	// Wait is only for the lock. Work gets the default, not your own SET.
 	const noLimit = "SET LOCAL lock_timeout = DEFAULT"
 	if _, err := tx.ExecContext(ctx, noLimit); err != nil {
 		return err
@@ -86,8 +86,10 @@ func (l Lock) begin(ctx context.Context) (*sql.Tx, error) {
 	if _, err := l.DB.ExecContext(ctx, insertSQL, l.Key); err != nil {
 		return nil, err
 	}
-	// Not BeginTx: it rolls back when ctx ends, perhaps while work runs.
-	tx, err := l.DB.Begin()
+	// At a higher level, work would see the data from before our wait.
+	level := &sql.TxOptions{Isolation: sql.LevelReadCommitted}
+	// With ctx itself, its end would free the row while work still runs.
+	tx, err := l.DB.BeginTx(context.WithoutCancel(ctx), level)
 	if err != nil {
 		return nil, err
 	}
@@ -215,16 +217,16 @@ func combine(err, next error) error {
 //
 //   - In Do, a holder learns of a loss only at its next ping, and no token
 //     stops its writes (choose/02). DoTx sends no pings (database/04). Its
-//     work gets the default lock_timeout, not one that you have SET.
+//     work is always READ COMMITTED, even if your default is SERIALIZABLE.
 //   - If the holder's host vanishes, the row can stay locked for hours.
 //     Set idle_in_transaction_session_timeout, say to 10 s (database/04).
 //   - Every holder and waiter occupies a connection. Wait bounds neither
 //     the wait for one (database/05) nor that for a table lock, as in ALTER
 //     TABLE. A queued waiter can take a multiple of Wait (database/08).
-//   - Begin and Rollback can hang on a silent connection (database/04).
+//   - BeginTx and Rollback can hang on a silent connection (database/04).
 //   - The row must be this lock's alone, and nobody may delete it
-//     (database/12). Above READ COMMITTED, Do can fail with error 40001.
-//     Under row security it needs an UPDATE policy, or finds no row.
+//     (database/12). Under row security it needs an UPDATE policy. With a
+//     default above READ COMMITTED, its INSERT can fail with error 40001.
 //   - Keep the work short, because an open transaction holds back VACUUM.
 //     A waiter stalls CREATE INDEX CONCURRENTLY, also in the holder's work.
 //     A holder that asks again waits for itself (redis/08).

@@ -19,7 +19,6 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/stdlib"
 
-	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
 	"github.com/lockstep-sim/lockstep/impl/plain/inrow"
 	"github.com/lockstep-sim/lockstep/impl/plain/intable"
@@ -40,7 +39,7 @@ func schema(t *testing.T, folder string) string {
 }
 
 func embeddedTable(t *testing.T) server {
-	connector, err := sqlite.NewConnector(sqlite.Config{Clock: clock.Real()})
+	connector, err := sqlite.NewConnector(sqlite.Config{})
 	must(t, err)
 	table, _, _ := strings.Cut(schema(t, "intable"), "CREATE FUNCTION") // the connector has now_ms
 	return tableServer(t, connector, table)
@@ -187,7 +186,11 @@ func (r *tokenRow) Next(row []driver.Value) error {
 }
 
 func (c sqlConn) BeginTx(ctx context.Context, options driver.TxOptions) (tx driver.Tx, err error) {
-	err = c.send(ctx, "BEGIN", nil, func() (string, error) {
+	begin := "BEGIN"
+	if level := sql.IsolationLevel(options.Isolation); level != sql.LevelDefault {
+		begin += " ISOLATION LEVEL " + strings.ToUpper(level.String())
+	}
+	err = c.send(ctx, begin, nil, func() (string, error) {
 		tx, err = c.Conn.(driver.ConnBeginTx).BeginTx(ctx, options)
 		return "OK", err
 	})

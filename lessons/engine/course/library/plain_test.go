@@ -119,7 +119,7 @@ var calls = map[string]string{
 	"GRANT": ".Grant(", "KEEPALIVE": ".KeepAliveOnce(", "REVOKE": ".Revoke(", "PUT": ".Put(", "RANGE": ".Get(", "WATCH": ".Watch(", "TXN": ".Commit(",
 	"ACQUIRE": ".Acquire(", "RELEASE": ".Release(", "RENEW": ".Renew(", "DESTROY": ".Destroy(",
 	"acquire.lua": "acquireScript", "renew.lua": "renewScript", "release.lua": "releaseScript",
-	"INSERT": "acquireSQL|insertSQL", "UPDATE": "renewSQL|releaseSQL", "SELECT": "query", "BEGIN": ".Begin(", "ROLLBACK": ".Rollback(",
+	"INSERT": "acquireSQL|insertSQL", "UPDATE": "renewSQL|releaseSQL", "SELECT": "query", "BEGIN": ".BeginTx(", "ROLLBACK": ".Rollback(",
 }
 
 // aboutData matches the code that a lesson's clients run on their data.

@@ -48,7 +48,7 @@ func (l InrowLock) DoTx(ctx context.Context, work InrowTxWork) error {
 	}
 	defer tx.Rollback() //nolint:errcheck // fails after a commit
 
-	// Wait is for the lock, and must not limit the statements of work.
+	// Wait is only for the lock. Work gets the default, not your own SET.
 	const noLimit = "SET LOCAL lock_timeout = DEFAULT"
 	if _, err := tx.ExecContext(ctx, noLimit); err != nil {
 		return err
@@ -86,8 +86,10 @@ func (l InrowLock) begin(ctx context.Context) (*sql.Tx, error) {
 	if _, err := l.DB.ExecContext(ctx, inrowInsertSQL, l.Key); err != nil {
 		return nil, err
 	}
-	// Not BeginTx: it rolls back when ctx ends, perhaps while work runs.
-	tx, err := l.DB.Begin()
+	// At a higher level, work would see the data from before our wait.
+	level := &sql.TxOptions{Isolation: sql.LevelReadCommitted}
+	// With ctx itself, its end would free the row while work still runs.
+	tx, err := l.DB.BeginTx(context.WithoutCancel(ctx), level)
 	if err != nil {
 		return nil, err
 	}

@@ -2,6 +2,7 @@ package rowserver
 
 import (
 	"context"
+	"database/sql"
 	"database/sql/driver"
 	"errors"
 	"fmt"
@@ -135,10 +136,11 @@ func (c *conn) ResetSession(context.Context) error {
 
 // BeginTx implements driver.ConnBeginTx.
 func (c *conn) BeginTx(_ context.Context, opts driver.TxOptions) (driver.Tx, error) {
-	if opts != (driver.TxOptions{}) {
-		return nil, refuse("BEGIN", "it takes no options for a transaction")
+	readCommitted := driver.TxOptions{Isolation: driver.IsolationLevel(sql.LevelReadCommitted)}
+	if opts != (driver.TxOptions{}) && opts != readCommitted {
+		return nil, refuse("BEGIN", "it takes no option for a transaction but READ COMMITTED")
 	}
-	return c.Begin()
+	return c.Begin() // the server's default is READ COMMITTED, and no statement can change that
 }
 
 // IsValid implements driver.Validator.

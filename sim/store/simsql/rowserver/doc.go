@@ -21,8 +21,8 @@
 // It may accept a table's definition, or a long value in a key, that PostgreSQL rejects. Rows have no column types.
 //
 // Otherwise the server answers as PostgreSQL does, or refuses with errors.ErrUnsupported. Roll back a transaction
-// after a refusal. Prepared statements, savepoints, CREATE INDEX, options for a transaction and the catalogue need a real
-// database, and so do CreateSchema, Inspect, Free, rowlock.InLease and rowlock.Record.
+// after a refusal. Prepared statements, savepoints, CREATE INDEX, a transaction's options other than READ COMMITTED,
+// and the catalogue need a real database, and so do CreateSchema, Inspect, Free, rowlock.InLease and rowlock.Record.
 //
 // The locks and tables are in memory, and only the clients of one [Server] share them.
 package rowserver

@@ -1,6 +1,7 @@
 package rowserver
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/plain/inrow"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 // withStock is like onBoth, with 100 mugs in a table and a plain lock.
@@ -138,5 +140,50 @@ func TestDoTx_deadlockWithTheLock(t *testing.T) {
 			t.Errorf("the transactions end with %q and %q, want one victim of a deadlock", a, b)
 		}
 		wantMugs(t, l, 99)
+	})
+}
+
+// At REPEATABLE READ, the second caller's snapshot would be from before its wait, and it would find the seat free.
+func TestDoTx_defaultIsRepeatableRead(t *testing.T) {
+	db, err := sql.Open("pgx", realserver.Postgres(t, "default_transaction_isolation=repeatable read").DSN())
+	wantErr(t, err, nil)
+	defer db.Close()
+	_, err = db.Exec("CREATE TABLE lockstep_rows (name text PRIMARY KEY); CREATE TABLE bookings (seat int)")
+	wantErr(t, err, nil)
+	errTaken := errors.New("the seat is taken")
+	book := func(ctx context.Context, tx *sql.Tx) error {
+		var n int
+		if err := tx.QueryRowContext(ctx, "SELECT count(*) FROM bookings").Scan(&n); err != nil || n > 0 {
+			return cmp.Or(err, errTaken)
+		}
+		_, err := tx.ExecContext(ctx, "INSERT INTO bookings VALUES (1)")
+		return err
+	}
+
+	l := inrow.Lock{DB: db, Key: "seat", Wait: time.Minute}
+	second := make(chan error, 1)
+	wantErr(t, l.DoTx(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
+		go func() { second <- l.DoTx(t.Context(), book) }()
+		const waiters = "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'"
+		for waiting := 0; waiting == 0 && len(second) == 0; {
+			wantErr(t, db.QueryRowContext(ctx, waiters).Scan(&waiting), nil)
+		}
+		return book(ctx, tx)
+	}), nil)
+	wantErr(t, <-second, errTaken)
+}
+
+// database/sql rolls a transaction back as soon as the context of its BeginTx ends.
+func TestDo_holdsUntilCancelledWorkReturns(t *testing.T) {
+	withStock(t, func(t *testing.T, l inrow.Lock) {
+		rival := inrow.Lock{DB: l.DB, Key: l.Key, Wait: 200 * time.Millisecond}
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		wantErr(t, l.Do(ctx, func(context.Context) error {
+			cancel()
+			wantErr(t, rival.Do(t.Context(), noWork), inrow.ErrHeld)
+			return nil
+		}), nil)
+		wantErr(t, rival.Do(t.Context(), noWork), nil)
 	})
 }

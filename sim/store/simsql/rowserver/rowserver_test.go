@@ -158,6 +158,10 @@ func TestServer_limits(t *testing.T) {
 	wantErr(t, m.CreateSchema(ctx), errors.ErrUnsupported)
 	_, err := m.Inspect(ctx, "k")
 	wantErr(t, err, errors.ErrUnsupported)
+	for _, options := range []sql.TxOptions{{Isolation: sql.LevelSerializable}, {Isolation: sql.LevelReadCommitted, ReadOnly: true}} {
+		_, err = db.BeginTx(ctx, &options)
+		wantErr(t, err, errors.ErrUnsupported)
+	}
 	lease, err := m.Acquire(ctx, "k")
 	wantErr(t, err, nil)
 	err = rowlock.InLease(ctx, lease, func(context.Context, *rowlock.Tx) error { return nil })

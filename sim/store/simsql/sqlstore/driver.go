@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
@@ -148,8 +149,13 @@ func (c *conn) QueryContext(ctx context.Context, statement string, args []driver
 
 func (c *conn) Begin() (driver.Tx, error) { return c.BeginTx(context.Background(), driver.TxOptions{}) }
 
-func (c *conn) BeginTx(ctx context.Context, _ driver.TxOptions) (driver.Tx, error) {
-	_, err := c.do(ctx, simsql.Statement{Text: "BEGIN"})
+// BeginTx implements driver.ConnBeginTx. Only the plain row lock asks for a level, and SQLite has none to choose.
+func (c *conn) BeginTx(ctx context.Context, opts driver.TxOptions) (driver.Tx, error) {
+	begin := "BEGIN"
+	if level := sql.IsolationLevel(opts.Isolation); level != sql.LevelDefault && c.node.cfg.LockTable != "" {
+		begin += " ISOLATION LEVEL " + strings.ToUpper(level.String())
+	}
+	_, err := c.do(ctx, simsql.Statement{Text: begin})
 	return tx{c}, err
 }
 
