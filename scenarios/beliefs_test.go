@@ -35,8 +35,7 @@ func TestHarmlessViolationsAreCalledSo(t *testing.T) {
 		for i, r := range runAll(t, sc) {
 			v := &sc.Variants[i]
 			harm := slices.ContainsFunc(v.Violates, func(w script.Word) bool { return topic(w.Text) != check.Beliefs })
-			seen := slices.ContainsFunc(r.Trace.Header().Checks, func(name string) bool { return topic(name) == check.Data })
-			if v.Verdict == script.GoesWrong && !harm && seen && r.Trace.Writes() {
+			if v.Verdict == script.GoesWrong && !harm && check.JudgesData(r.Trace) {
 				t.Errorf("%s breaks nothing about its data, and they are written and checked: expect harmless-violation", r.Variant)
 			}
 		}

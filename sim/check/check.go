@@ -128,6 +128,22 @@ func TopicOf(name string) Topic {
 	return info.Topic
 }
 
+// JudgesData reports whether a run writes data that one of its invariants checks. The rows of a
+// scenario's own SQL count only if it has a [Rule], because nothing else says which rows are right.
+func JudgesData(t *trace.Trace) bool {
+	writesResource := false
+	for step := 1; step <= t.Len(); step++ {
+		writesResource = writesResource || t.Event(step).Write != nil
+	}
+	for _, name := range t.Header().Checks {
+		info, builtIn := Find(name)
+		if !builtIn && t.Writes() || info.Topic == Data && writesResource {
+			return true
+		}
+	}
+	return false
+}
+
 // define returns the row of an invariant that create builds.
 func define(name string, topic Topic, summary string, isDefault bool, create func(base) Invariant) Info {
 	return Info{Name: name, Topic: topic, Summary: summary, Default: isDefault, New: func(s Setup) Invariant {

@@ -2,7 +2,6 @@ package inspect
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/verbs"
@@ -58,8 +57,7 @@ func Misses(e *trace.Event) bool {
 
 // ChangesData reports whether an event commits a row, or changes a resource.
 func ChangesData(e *trace.Event) bool {
-	isRow := func(c trace.KeyChange) bool { return c.Use == trace.ObjectData }
-	return e.Kind == trace.KindExec && (slices.ContainsFunc(e.Changes, isRow) || e.Write != nil && e.Write.Accepted)
+	return e.CommitsRow() || e.Kind == trace.KindExec && e.Write != nil && e.Write.Accepted
 }
 
 // Locks reports whether an event ends an attempt to take a lock of any kind.

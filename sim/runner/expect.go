@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/internal/testbed"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -102,9 +103,12 @@ func (x *execution) judgeVerdict(t *trace.Trace) Outcome {
 	if slices.ContainsFunc(wanted, func(name string) bool { return !slices.Contains(broken, name) }) {
 		o.Status = x.failure()
 	}
-	// Data that nobody writes stay right under any lock.
-	if x.variant.Verdict == script.DataRight && !t.Writes() {
+	// Data that nobody writes or checks seem right under any lock.
+	if x.variant.Verdict == script.DataRight && !check.JudgesData(t) {
 		o.Status, o.Got, o.Why = x.failure(), verdict(script.GoesWrong, broken), "nothing is written"
+		if t.Writes() {
+			o.Why = "no rule checks the data"
+		}
 	}
 	if o.Status != Met {
 		o.At = timeOf(t, t.Len())

@@ -297,6 +297,41 @@ expect B.release = ok
 	}
 }
 
+func TestHarmlessViolation_ownSQL(t *testing.T) {
+	const (
+		rule   = "rule refund-once <= 1: SELECT count(*) FROM refunds"
+		claim  = "n = UPDATE orders SET paid = 0 WHERE paid = 1; if n = 1 INSERT INTO refunds VALUES (77)"
+		refund = "INSERT INTO refunds VALUES (77)"
+	)
+	for _, tt := range []struct{ rule, steps, got string }{
+		{rule, claim, "harmless-violation mutual-exclusion"},
+		{rule, "BEGIN; " + claim + "; COMMIT", "harmless-violation mutual-exclusion"},
+		{rule, refund, "violation mutual-exclusion, no-duplicates, refund-once"},
+		{rule, "BEGIN; " + refund + "; ROLLBACK", "violation mutual-exclusion, and nothing is written"},
+		{rule, "n = SELECT paid FROM orders", "violation mutual-exclusion, and nothing is written"},
+		{"", claim, "violation mutual-exclusion, and no rule checks the data"},
+	} {
+		sc := parse(t, `store redis postgres
+param ttl=1s
+sql CREATE TABLE orders (id INT PRIMARY KEY, paid INT)
+sql CREATE TABLE refunds (order_id INT)
+sql INSERT INTO orders VALUES (77, 1)
+`+tt.rule+`
+variant v expect harmless-violation mutual-exclusion
+client A: acquire; work 500ms; `+tt.steps+`; release
+client B: at 1100ms acquire; work 100ms; `+tt.steps+`; release
+fault pause A at 100ms for 1500ms
+`)
+		r, err := Settings{Scenario: sc, Variant: "v"}.Run(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if o := r.Expects[0]; o.Found() != tt.got || (o.Status == Met) != strings.HasPrefix(tt.got, "harmless") {
+			t.Errorf("%q with the rule %q: %+v, want %s", tt.steps, tt.rule, o, tt.got)
+		}
+	}
+}
+
 func TestASurprisingViolationFailsEvenWithChangedParameters(t *testing.T) {
 	sc := parse(t, head+`
 variant v kind=redis/plain-delete expect no-violation

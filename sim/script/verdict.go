@@ -26,7 +26,7 @@ func Verdicts() []Entry {
 	return []Entry{
 		{string(StaysRight), "", "no invariant breaks", "expect no-violation"},
 		{string(GoesWrong), "INVARIANT, …", "these invariants break and no other", "expect violation mutual-exclusion, no-stale-write"},
-		{string(DataRight), "INVARIANT, …", "these invariants break and no other, but the data stay correct. Only invariants about beliefs can be listed. The run must write some data, and must break no invariant about data, not even one that the `check` line leaves out", "expect harmless-violation mutual-exclusion"},
+		{string(DataRight), "INVARIANT, …", "these invariants break and no other, but the data stay correct. Only invariants about beliefs can be listed. The run must write some data, and must break no invariant about data, not even one that the `check` line leaves out. A change by your own SQL counts if it is committed, and the file has a `rule`", "expect harmless-violation mutual-exclusion"},
 	}
 }
 

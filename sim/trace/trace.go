@@ -157,9 +157,14 @@ func (t *Trace) At(step int) World {
 	return w
 }
 
-// Writes reports whether a client has tried to write anything.
+// Writes reports whether a client has tried to write a resource, or has committed a row.
 func (t *Trace) Writes() bool {
-	return slices.ContainsFunc(t.events, func(e *Event) bool { return e.Write != nil })
+	return slices.ContainsFunc(t.events, func(e *Event) bool { return e.Write != nil || e.CommitsRow() })
+}
+
+// CommitsRow reports whether the event commits a change to a row of data, rather than to a lock.
+func (e *Event) CommitsRow() bool {
+	return e.Kind == KindExec && slices.ContainsFunc(e.Changes, func(c KeyChange) bool { return c.Use == ObjectData })
 }
 
 // Violations lists the broken invariants with their steps, in order.

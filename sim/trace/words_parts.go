@@ -75,5 +75,6 @@ var termWords = []wording{
 	fact("rollback-idle", "rolled back: the transaction was idle for too long", "事务空闲超时，被回滚").
 		orSentence("{0} rolls a transaction back, because it was idle for too long.", "事务空闲超时，被 {0} 回滚。"),
 	fact("nothing-written", "nothing is written", "没有写入任何数据"),
+	fact("no-rule", "no rule checks the data", "没有规则检查这些数据"),
 	fact("log-entry", "{1} token {2}", "{1}，token 为 {2}"),
 }

@@ -125,5 +125,5 @@ func aboutData(invariant string) bool { return check.TopicOf(invariant) == check
 
 // keepsData reports whether a run writes data, and its checks find them right.
 func keepsData(t *trace.Trace) bool {
-	return t.Writes() && slices.ContainsFunc(t.Header().Checks, aboutData) && !slices.ContainsFunc(t.Broken(), aboutData)
+	return check.JudgesData(t) && !slices.ContainsFunc(t.Broken(), aboutData)
 }
