@@ -15,7 +15,8 @@ import (
 // effect compares a changed run with the unchanged one, from which it departs at a step.
 func effect(base *catalog.Recording, r *runner.Result, step int) (text i18n.Text, matters bool) {
 	text, matters = outcome(base.Trace, r, step, timedClient(base.Focus))
-	return join(" ", "", text, avoided(base.Trace, r.Trace, len(r.Settings.Params) == 0)), matters
+	escape := avoided(base.Trace, r.Trace, len(r.Settings.Params) == 0)
+	return join(" ", "", text, escape), matters || !escape.IsZero()
 }
 
 // timedClient returns the client whose wait a lesson asks about, or "".
@@ -28,8 +29,8 @@ func timedClient(f catalog.Focus) string {
 	return ""
 }
 
-// outcome compares the rules, data and results of the two runs. Other times matter only for
-// a broken rule and for the timed client.
+// outcome compares the rules, data, results and times of the two runs. The change matters exactly if the
+// text names a difference. Of several steps that end at other times, it prefers one of the timed client.
 func outcome(base *trace.Trace, r *runner.Result, step int, timed string) (text i18n.Text, matters bool) {
 	if step == 0 && len(r.Missed) > 0 {
 		return i18n.New("The run never reaches that point, so nothing changes.", "没有执行到那一步，所以没有任何变化。"), false
@@ -58,7 +59,6 @@ func outcome(base *trace.Trace, r *runner.Result, step int, timed string) (text 
 	if timed != "" {
 		shift = is.otherTime(was, timed)
 	}
-	matters = !shift.IsZero()
 	if !moved.IsZero() {
 		return join(" ", "", shift, moved), true
 	}
@@ -67,11 +67,11 @@ func outcome(base *trace.Trace, r *runner.Result, step int, timed string) (text 
 		rules = i18n.New("The same rules break as before.", "违反的规则和原来一样。")
 	}
 	shift = cmp.Or(shift, is.otherTime(was, ""))
-	if difference := cmp.Or(is.otherData(was), is.otherOutcome(was), is.otherOwners(was)); matters || !difference.IsZero() {
+	if difference := is.otherResult(was); !difference.IsZero() {
 		return join(" ", "", difference, shift, rules), true
 	}
 	if !shift.IsZero() {
-		return join(" ", "", i18n.New("Only the timing changes.", "只有时间变了。"), shift, rules), false
+		return join(" ", "", i18n.New("Only the timing changes.", "只有时间变了。"), shift, rules), true
 	}
 	return join(" ", "", i18n.New("Every step ends as before.", "每一步的结果都和原来一样。"), rules), false
 }

@@ -1,6 +1,7 @@
 package whatif
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -45,6 +46,11 @@ func resultsOf(t *trace.Trace) *results {
 	}
 	r.owners = slices.Compact(r.owners)
 	return r
+}
+
+// otherResult names the first difference that is not merely one of timing, or is empty.
+func (r *results) otherResult(was *results) i18n.Text {
+	return cmp.Or(r.otherData(was), r.otherOutcome(was), r.otherOwners(was))
 }
 
 func (r *results) otherData(was *results) i18n.Text {

@@ -1,6 +1,7 @@
 package whatif
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -68,7 +69,8 @@ func (m *menu) bestOffer(ctx context.Context) int {
 		if len(newViolations(m.run, r.Trace)) > 0 || len(newViolations(r.Trace, m.run)) > 0 {
 			return i
 		}
-		if _, matters := outcome(m.run, r, firstDifference(m.run, r.Trace), ""); matters && best < 0 {
+		difference := cmp.Or(otherViolation(m.run, r.Trace), resultsOf(r.Trace).otherResult(resultsOf(m.run)))
+		if best < 0 && !difference.IsZero() {
 			best = i
 		}
 	}

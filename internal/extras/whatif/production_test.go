@@ -44,7 +44,7 @@ func TestTry_onProduction(t *testing.T) {
 	change := catalog.Change{If: []string{"delay request of A PUBLISH by 1ms"}}
 	x := must(Open(t.Context(), must(scenarios.Load("redis/02")), "del", change))
 	trial := try(t, x)
-	if at := trial.Recording.Trace.Event(trial.Step).At; at != 406e6 || trial.Matters || trial.Recording.Mistake != nil {
+	if at := trial.Recording.Trace.Event(trial.Step).At; at != 406e6 || trial.Breaks || trial.Recording.Mistake != nil {
 		t.Errorf("the runs part at %d ns, want 406 ms; trial %+v", at, trial)
 	}
 	notice := x.Notice().In(i18n.English)

@@ -26,7 +26,8 @@ func TestTry_effect(t *testing.T) {
 		{experiment("redis/02", "del", "work=200ms"), `No rule breaks now. Without the change, "only the owner may release a lock" breaks`, catalog.StaysRight, true},
 		{experiment("redis/02", "del", "pause A at 102ms for 300ms"), "At 303 ms, A and B believe that they hold lock:order:1. Without the change, that rule first breaks at 452 ms: B and C", catalog.GoesWrong, true},
 		{experiment("redis/02", "del", "work=420ms"), `"only the owner may release a lock" breaks at 423 ms instead of 403 ms.`, catalog.GoesWrong, true},
-		{safeRelease("work=420ms"), "Only the timing changes. A's work ends at 422 ms instead of 402 ms.", catalog.StaysRight, false},
+		{safeRelease("work=420ms"), "Only the timing changes. A's work ends at 422 ms instead of 402 ms.", catalog.StaysRight, true},
+		{experiment("redis/05", "watchdog-crash", "pause A at 30s for 30s"), "B gets the lock at", catalog.StaysRight, true},
 		{experiment("zookeeper/02", "herd", "drop request of H DELETE"), "before H is done", catalog.StaysRight, true},
 		{experiment("fencing/01", "", "resource=fenced"), "still breaks", catalog.DataRight, true},
 	} {

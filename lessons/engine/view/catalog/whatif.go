@@ -91,9 +91,8 @@ type Trial struct {
 	Recording *Recording
 	Name      Translations // such as "A pauses for 300 ms"
 	Verdict   Verdict
-	// Matters reports whether broken rules, owners, outcomes of steps or data differ from
-	// the unchanged run. Other times count only for a broken rule, and for the client whose
-	// wait the lesson asks about.
+	// Matters reports whether Effect names a difference from the unchanged run: in the broken
+	// rules, the owners, the data, or how and when the clients' steps end.
 	Matters bool
 	// Breaks reports whether a rule breaks that holds in the unchanged run.
 	Breaks bool
