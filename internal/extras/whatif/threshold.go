@@ -1,15 +1,18 @@
 package whatif
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/search"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Threshold finds the length from which the last fault breaks a further rule or, without
@@ -68,13 +71,18 @@ func (x *Experiment) faultThreshold(ctx context.Context, f script.Fault) (*catal
 	noun := search.ClassOfFault(f.Kind.Text).Noun
 	d, found := firstThatMatters(0, lengths, breaks)
 	if !found {
-		return &catalog.Threshold{Text: catalog.TranslationsOf(i18n.Sprintf("No %[2]v here broke a further rule (tried up to %[1]v).",
-			"最长试到 %v，此处的%v都没有违反新的规则。", d, noun))}, nil
+		text := i18n.Sprintf("no %[2]v broke a further rule (tried up to %[1]v).", "最长试到 %v，%v都没有违反新的规则。", d, noun)
+		return &catalog.Threshold{Text: withThisTiming(text)}, nil
 	}
+	text := i18n.Sprintf("it takes a %v of %v to break the rule %v.", "%v达到 %v 才会违反规则%v。", noun, d, rule(broken))
 	return &catalog.Threshold{
-		Text:   catalog.TranslationsOf(i18n.Sprintf("Here it takes a %v of %v to break the rule %v.", "%v达到 %v 才有影响：会违反规则%v。", noun, d, rule(broken))),
-		Length: i18n.Duration(d), Change: x.plus(x.lasting(f, d)).change,
+		Text: withThisTiming(text), Length: i18n.Duration(d), Change: x.plus(x.lasting(f, d)).change,
 	}, nil
+}
+
+// withThisTiming limits a finding to this run. Without that, a reader takes a length for a safe limit.
+func withThisTiming(finding i18n.Text) catalog.Translations {
+	return catalog.TranslationsOf(i18n.Sprintf("With this run's timing, %v", "按这次运行的时序，%v", finding))
 }
 
 func (x *Experiment) paramThreshold(ctx context.Context, name string) (*catalog.Threshold, error) {
@@ -87,24 +95,47 @@ func (x *Experiment) paramThreshold(ctx context.Context, name string) (*catalog.
 	if err != nil {
 		return nil, err
 	}
-	lengths, beyond := []time.Duration{is, 2 * is, 4 * is}, i18n.New("or more", "或更长")
+	lengths := []time.Duration{is, 2 * is, 4 * is}
 	if is < was {
-		lengths, beyond = []time.Duration{is}, i18n.New("or less", "或更短")
+		lengths = []time.Duration{is}
 		for d := is / 2; d >= max(is/8, x.least(name), 10*time.Millisecond); d /= 2 {
 			lengths = append(lengths, d.Truncate(time.Millisecond))
 		}
 	}
+	lengths = slicex.Filter(lengths, func(d time.Duration) bool { return x.withParam(name, instant(d)).possible(ctx) })
+	var finding i18n.Text // of the latest length that changed the broken rules
 	d, found := firstThatMatters(was, lengths, func(d time.Duration) bool {
 		r, err := x.withParam(name, instant(d)).Run(ctx)
-		return err == nil && len(newViolations(base.Trace, r.Trace))+len(newViolations(r.Trace, base.Trace)) > 0
+		if err != nil {
+			return false
+		}
+		change := otherRules(base.Trace, r.Trace, setting(name, instant(d)))
+		finding = cmp.Or(change, finding)
+		return !change.IsZero()
 	})
 	if !found {
-		return &catalog.Threshold{Text: catalog.TranslationsOf(i18n.Sprintf("The same rules hold even if %v.", "即使把 %v，各条规则的结果也不变。", setting(name, instant(d))))}, nil
+		same := i18n.New("no rule breaks even if %v.", "即使把 %v，也不会违反任何规则。")
+		if len(base.Trace.Broken()) > 0 {
+			same = i18n.New("the same rules break even if %v.", "即使把 %v，违反的规则也和原来一样。")
+		}
+		return &catalog.Threshold{Text: withThisTiming(same.With(setting(name, instant(d))))}, nil
 	}
 	return &catalog.Threshold{
-		Text:   catalog.TranslationsOf(i18n.Sprintf("It matters when %v %v.", "%v %v才有影响。", setting(name, instant(d)), beyond)),
-		Length: i18n.Duration(d), Change: x.withParam(name, instant(d)).change,
+		Text: withThisTiming(finding), Length: i18n.Duration(d), Change: x.withParam(name, instant(d)).change,
 	}, nil
+}
+
+// otherRules names a rule that a setting breaks, or else one that it keeps from breaking. It is
+// empty if both runs break the same rules.
+func otherRules(base, changed *trace.Trace, setting i18n.Text) i18n.Text {
+	if fresh := newViolations(base, changed); len(fresh) > 0 {
+		return i18n.Sprintf("the rule %v starts to break when %v.", "%[2]v 时开始违反规则%[1]v。", rule(fresh[0].Invariant), setting)
+	}
+	if fixed := newViolations(changed, base); len(fixed) > 0 {
+		return i18n.Sprintf("the rule %v stops breaking when %v. Other timing may still break it.",
+			"%[2]v 时不再违反规则%[1]v。换一种时序，仍可能违反。", rule(fixed[0].Invariant), setting)
+	}
+	return i18n.Text{}
 }
 
 // firstThatMatters tries lengths in order, and bisects between the first that matters and the

@@ -100,6 +100,22 @@ func TestThreshold(t *testing.T) {
 	}
 }
 
+func TestThreshold_namesRuleAndTiming(t *testing.T) {
+	for x, want := range map[*Experiment]string{
+		experiment("redis/02", "del", "ttl=600ms"):     `the rule "only the owner may release a lock" stops breaking when the TTL is`,
+		experiment("fencing/01", "", "pause=750ms"):    `stops breaking when the pause is 601 ms.`,
+		experiment("redis/05", "no-renewal", "ttl=1s"): "the same rules break even if the TTL is 125 ms.",
+		experiment("redis/05", "watchdog", "ttl=1m"):   "no rule breaks even if the TTL is 240 s.",
+		safeRelease("pause A at 102ms for 1s"):         "it takes a pause of 202 ms to break the rule",
+	} {
+		got := must(x.Threshold(t.Context())).Text
+		checkWords(t, got)
+		if en := got[i18n.English]; !strings.HasPrefix(en, "With this run's timing, ") || !strings.Contains(en, want) {
+			t.Errorf("%v: got %q, want %q", x.change, en, want)
+		}
+	}
+}
+
 func TestTry_uncheckedOverlapGoesWrong(t *testing.T) {
 	sc := must(script.Parse("mine.scn", []byte("param ttl=5s renew=off\nclient C[2]: acquire; work 3s; release")))
 	got := try(t, must(New(sc, "", catalog.Change{Set: []string{"ttl=1s"}})))

@@ -103,7 +103,7 @@ type Trial struct {
 
 // Threshold is the length from which a fault breaks a rule.
 type Threshold struct {
-	Text   Translations // such as "Here it takes a pause of 202 ms to break the rule …"
+	Text   Translations // such as "With this run's timing, it takes a pause of 202 ms to break the rule …"
 	Length string       // such as "202 ms"; empty if none of the tried lengths breaks a rule
 	Change Change       // the whole change with that length; zero if Length is empty
 }
