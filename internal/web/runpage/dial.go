@@ -33,6 +33,7 @@ type guess struct {
 	Hint     i18n.Text         `json:"hint"`
 	Check    i18n.Text         `json:"check"`
 	None     i18n.Text         `json:"none"`
+	Refusal  i18n.Text         `json:"refusal"` // {0} is the typed number
 }
 
 // position is a [catalog.Position]. It has a run if the reader can step through it, a sketch if only
@@ -56,7 +57,7 @@ func (p *Page) roundOf(d *catalog.Activities, from *catalog.Round, u use) (*roun
 	if g := from.Guess; g != nil && u.dial {
 		r.Guess = &guess{
 			Label: g.Label, Example: p.source.html(g.Example), Values: g.Values, Outcomes: g.Outcomes,
-			Hint: catalog.GuessHint, Check: catalog.GuessCheck, None: catalog.GuessNone,
+			Hint: catalog.GuessHint, Check: catalog.GuessCheck, None: catalog.GuessNone, Refusal: from.RefuseGuess("{0}"),
 		}
 	}
 	if len(from.Positions) > 1 {

@@ -21,7 +21,7 @@ func TestGuess_inBrowser(t *testing.T) {
 	b := browsertest.Start(t)
 	for name, test := range map[string]func(reader){
 		"hidden": guessHidesResults, "keys": guessByKeys, "touch": guessByTouch, "kinds": guessPlaceAndCount,
-		"links": guessAndLinks, "typed": guessByTyping,
+		"links": guessAndLinks, "typed": guessByTyping, "beyond": guessBeyondTheDial,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -114,8 +114,8 @@ func guessByTyping(r reader) {
 	for _, c := range []struct{ lesson, keys, want string }{
 		{lockDelay, "24", "24 s"},
 		{lockDelay, "27", "28 s"},
-		{lockDelay, "100", "64 s"},
-		{lockDelay, "2432", "32 s"},
+		{lockDelay, "64", "64 s"},
+		{lockDelay, "99" + kb.Enter + "32", "32 s"},
 		{lockDelay, "1" + kb.ArrowRight + "20", "20 s"},
 		{lockDelay, "24" + kb.Backspace, "?"},
 		{tableClock, "12.5", "12.5 s"},
@@ -125,5 +125,23 @@ func guessByTyping(r reader) {
 		r.Press(c.keys)
 		r.sees(".reading b", c.want)
 		r.finds(breakingCells, 0)
+	}
+}
+
+func guessBeyondTheDial(r reader) {
+	for _, c := range []struct{ lesson, keys, want string }{
+		{"redis/15-long-pause", "22", "You typed 22, but the guesses go from 5.1 s to 19.1 s."},
+		{"redis/15-long-pause", "48", "You typed 48,"},
+		{"redis/15-long-pause", "2", "You typed 2,"},
+		{herd, "136", "from 8 to 64"},
+		{"choose/01-holder-crash", "29", "You typed 9, but the guesses go from 2 to"},
+	} {
+		r.openDuel(c.lesson, "leg=move")
+		for _, keys := range []string{c.keys, kb.Enter} {
+			r.Press(keys)
+			r.sees(".reading b", "?")
+			r.sees(".reading", c.want)
+		}
+		r.finds(hasStar, false)
 	}
 }

@@ -102,7 +102,7 @@ func TestDial_showsOnlyItsOwnValues(t *testing.T) {
 
 func TestDial_showsTheLostKeepAlive(t *testing.T) {
 	a := newcomer(t)
-	screentest.Press(atPhase(a, a.Chapters.Resolve("etcd/02"), catalog.AttackPhase), "5", "right", "enter")
+	screentest.Press(atPhase(a, a.Chapters.Resolve("etcd/02"), catalog.AttackPhase), "7", "enter")
 	if frame := screentest.Seen(a); strings.Contains(frame, "ms late") || !strings.Contains(frame, "×") {
 		t.Errorf("want a lost message, and no slow one:\n%s", frame)
 	}

@@ -51,14 +51,15 @@ func TestGuess_typedNumberMovesTheDial(t *testing.T) {
 	for _, c := range []struct{ lesson, keys, want string }{
 		{guessLesson, "2 4", "◂ 24 s ▸"},
 		{guessLesson, "2 7", "◂ 28 s ▸"},
-		{guessLesson, "1 0 0", "◂ 64 s ▸"},
-		{guessLesson, "2 4 3 2", "◂ 32 s ▸"},
+		{guessLesson, "6 4", "◂ 64 s ▸"},
+		{guessLesson, "9 9 enter 3 2", "◂ 32 s ▸"},
 		{guessLesson, "1 right 2 0", "◂ 20 s ▸"},
 		{guessLesson, "2 4 backspace", "◂ ? ▸"},
 		{dialLesson, "1 2 . 5", "◂ 12.5 s ▸"},
-		{dialLesson, ". .", "◂ 5 s ▸"},
+		{dialLesson, ". .", "◂ ? ▸"},
+		{"redis/15-long-pause", "5", "◂ 5.1 s ▸"},
 		{"zookeeper/02-herd", "3 6", "◂ 36 ▸"},
-		{"choose/01-holder-crash", "2 9 0", "◂ crashes ▸"},
+		{"choose/01-holder-crash", "3 9 2", "◂ crashes ▸"},
 	} {
 		a := atPhase(newcomer(t), c.lesson, catalog.AttackPhase)
 		screentest.Press(a, strings.Fields(c.keys)...)
@@ -66,6 +67,28 @@ func TestGuess_typedNumberMovesTheDial(t *testing.T) {
 		if a.Count != 0 {
 			t.Errorf("%q has gone into the footer", c.keys)
 		}
+	}
+}
+
+func TestGuess_numberBeyondTheDial(t *testing.T) {
+	for _, c := range []struct{ lesson, keys, want string }{
+		{"redis/15-long-pause", "22", "You typed 22, but the guesses go from 5.1 s to 19.1 s."},
+		{"redis/15-long-pause", "48", "You typed 48,"},
+		{"redis/15-long-pause", "2", "You typed 2,"},
+		{"database/06-deadlock-order", "6", "from 5 ms to 0 ms"}, // the example
+		{"zookeeper/02-herd", "136", "from 8 to 64"},
+		{"choose/01-holder-crash", "29", "You typed 9, but the guesses go from 2 to"},
+	} {
+		t.Run(c.lesson+" "+c.keys, func(t *testing.T) {
+			a := atPhase(newcomer(t), c.lesson, catalog.AttackPhase)
+			for _, keys := range []string{c.keys, "enter"} {
+				screentest.Press(a, keys)
+				screentest.WantSeen(t, a, "◂ ? ▸", c.want)
+			}
+			if got := a.Progress.Lesson(c.lesson); got.Broke || got.HasWrong() {
+				t.Errorf("the number counts as a guess: %+v", got)
+			}
+		})
 	}
 }
 

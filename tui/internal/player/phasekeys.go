@@ -96,7 +96,10 @@ func (p *Player) staticScreenKeys() (keys []screen.Key) {
 func (p *Player) typingKeys(dial *route.Screen) []screen.Key {
 	keys := []screen.Key{{Names: []string{"backspace"}, Do: func() { p.mover.TurnDial(0) }}}
 	for key := range strings.SplitSeq("0123456789.", "") {
-		keys = append(keys, screen.Key{Names: []string{key}, Do: func() { p.duel.TypeGuess(dial, key) }})
+		keys = append(keys, screen.Key{Names: []string{key}, Do: func() {
+			p.duel.TypeGuess(dial, key)
+			p.app.Notice = p.duel.Refusal(dial).In(p.app.Lang)
+		}})
 	}
 	return keys
 }

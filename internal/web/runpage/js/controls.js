@@ -4,7 +4,7 @@ import { Dial } from "./dial.js";
 import { button, byId, el, fill, set } from "./dom.js";
 import { attackLeg, dialAt } from "./duel.js";
 import { edgeOf, graph, here, shareDone } from "./graph.js";
-import { handleAt, openGuess, turn } from "./guess.js";
+import { handleAt, openGuess, refusedNumber, turn } from "./guess.js";
 import { flipTo } from "./moves.js";
 import { nextAction, warning } from "./route.js";
 import { data, lastStep, mainRuns, runs } from "./runs.js";
@@ -60,7 +60,7 @@ export function showDial() {
   if (!dial || !screen) return;
   const { round, index } = dialAt(screen);
   const guess = openGuess(screen);
-  if (guess) dial.showGuess(round, guess, handleAt(screen));
+  if (guess) dial.showGuess(round, guess, handleAt(screen), refusedNumber);
   else dial.show(round, index);
 }
 

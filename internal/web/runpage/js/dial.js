@@ -73,15 +73,18 @@ export class Dial {
    * @param {Round} round
    * @param {Guess} guess
    * @param {number} index
+   * @param {string} refused a typed number that is not a guess, or ""
    */
-  showGuess(round, { label, values, none }, index) {
+  showGuess(round, { label, values, none, refusal }, index, refused) {
     const cells = values.map((_, i) =>
       i ? el("span.cell", (i === index || !!round.places) && el("b", "?")) : cellOf({ count: "·" }),
     );
     const hint = this.place({ ...round, values }, cells, index);
-    fill(this.reading, el("span", say(label), " ", el("b", index ? unbroken(values[index]) : "?")), el("small", ...hint));
+    const why = refused && say(refusal, refused);
+    const value = el("span", say(label), " ", el("b", index ? unbroken(values[index]) : "?"));
+    fill(this.reading, value, why ? el("small.refusal", why) : el("small", ...hint));
     fill(this.inWords);
-    set(this.input, { "aria-label": say(label), "aria-valuetext": say(index ? values[index] : none) });
+    set(this.input, { "aria-label": say(label), "aria-valuetext": why || say(index ? values[index] : none) });
   }
 
   /**

@@ -36,6 +36,7 @@ interface Guess {
   hint: Words;
   check: Words;
   none: Words;
+  refusal: Words;
 }
 type Outcome = { right?: boolean; verdict: Words; detail: Words; position: number };
 interface Position {

@@ -19,40 +19,52 @@ export function openGuess(screen) {
  */
 export const handleAt = (screen) => (openGuess(screen) ? (state.marks[`${screen.round}`] ?? 0) : dialAt(screen).index);
 
-/** The digits that have placed the guess. */
-let typed = "";
+/** The number that the reader is typing. */
+let typedNumber = "";
+
+/** The typed number if it is not a guess. It stays on the screen until the handle moves. */
+export let refusedNumber = "";
 
 /**
- * Types a guess onto the dial, as Go's catalog.Guess.Type does, and reports whether the dial takes the key.
+ * Types a guess onto the dial, as Go's catalog.Round.TypeGuess does, and reports whether the dial takes the key.
+ * After a refused number, Enter only makes way for another.
  * @param {string} key
  */
 export function typeGuess(key) {
   const guess = openGuess(state.screen);
-  if (!guess || !state.screen || dialAt(state.screen).round.places) return false;
+  if (!guess || !state.screen) return false;
   if (key === "Backspace") {
     turn(0);
     return true;
   }
+  if (key === "Enter" && typedNumber && refusedNumber) {
+    typedNumber = "";
+    return true;
+  }
   if (!/^[\d.]$/.test(key)) return false;
+  const { places } = dialAt(state.screen).round;
   const numberOf = (/** @type {string} */ text) => Number.parseFloat(text) || 0;
-  const values = guess.values.slice(1).map((label) => numberOf(say(label)));
-  const number = numberOf(typed + key) > 2 * Math.max(...values) ? key : typed + key;
-  const distances = values.map((value) => Math.abs(value - numberOf(number)));
-  turn(1 + distances.indexOf(Math.min(...distances)));
-  typed = number;
+  const values = guess.values.map((label, i) => (places ? i + 1 : numberOf(say(label))));
+  const text = places ? key : typedNumber + key;
+  const number = numberOf(text);
+  const distances = values.map((value) => Math.abs(value - number));
+  const beyond = number < Math.min(...values) || number > Math.max(...values);
+  turn(beyond ? 0 : distances.indexOf(Math.min(...distances)), text);
   return true;
 }
 
 /**
  * Moves the handle of the dial on the screen, if it has that position.
  * @param {number} index
+ * @param {string} [typed] the number that leads there
  */
-export function turn(index) {
+export function turn(index, typed = "") {
   const { screen } = state;
   if (!screen?.round) return;
-  typed = "";
+  typedNumber = typed;
   const guess = openGuess(screen);
   if (!(guess ?? duel.rounds[screen.round]).values[index]) return;
+  refusedNumber = index ? "" : typed;
   (guess ? state.marks : state.dials)[screen.round] = index;
   showLeg(screen);
 }

@@ -157,17 +157,39 @@ func guessed(value, truth i18n.Text) i18n.Text {
 	return i18n.Sprintf("You said %s; %s.", "你猜的是 %s，%s。", value, truth)
 }
 
-// Type adds a digit or a point to the number that the learner is typing. It returns the new number, and the index of
-// the nearest guess, whatever its unit. A digit that would lead far beyond the dial begins another number.
-// The page has the same rule in js/guess.js.
-func (g *Guess) Type(typed, key string) (number string, index int) {
-	values := slicex.Map(g.Values[1:], func(label i18n.Text) float64 { return leadingNumber(label.En) })
+// TypeGuess adds a digit or a point to the number that the learner is typing; a named place takes only one digit.
+// It returns the new number, and the index of the nearest guess, whatever its unit. The index is 0 if the number is
+// beyond the dial, or nearest to the example. The page has the same rule in js/guess.js.
+func (r *Round) TypeGuess(typed, key string) (number string, index int) {
 	number = typed + key
-	if leadingNumber(number) > 2*slices.Max(values) {
+	if r.Places {
 		number = key
 	}
-	distances := slicex.Map(values, func(v float64) float64 { return math.Abs(v - leadingNumber(number)) })
-	return number, 1 + slices.Index(distances, slices.Min(distances))
+	n, values := leadingNumber(number), slicex.Map(r.typedValues(), leadingNumber)
+	if n < slices.Min(values) || n > slices.Max(values) {
+		return number, 0
+	}
+	distances := slicex.Map(values, func(v float64) float64 { return math.Abs(v - n) })
+	return number, slices.Index(distances, slices.Min(distances))
+}
+
+// RefuseGuess says that a typed number is not a guess, and which numbers are.
+func (r *Round) RefuseGuess(typed string) i18n.Text {
+	values := r.typedValues()
+	return i18n.Sprintf("You typed %s, but the guesses go from %s to %s.", "你输入的是 %s，但只能在 %s 到 %s 之间猜。",
+		typed, values[1], values[len(values)-1])
+}
+
+// typedValues returns the labels of the guess's values. Named places are numbered from 1.
+func (r *Round) typedValues() []string {
+	values := make([]string, len(r.Guess.Values))
+	for i, label := range r.Guess.Values {
+		values[i] = label.En
+		if r.Places {
+			values[i] = strconv.Itoa(i + 1)
+		}
+	}
+	return values
 }
 
 // leadingNumber returns the number with which a text begins, or 0.

@@ -1,8 +1,7 @@
 package duel
 
 import (
-	"strconv"
-
+	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 )
@@ -23,14 +22,17 @@ func (d *State) Knob(dial *route.Screen) int {
 // HasGuess reports whether a screen is a dial with a guess that the user has yet to commit to.
 func (d *State) HasGuess(s *route.Screen) bool { return d.Guessing(s) && d.guesses[s.Round] > 0 }
 
-// TypeGuess takes a digit or a point, and moves the guess to the typed value. A digit chooses among named places.
+// TypeGuess takes a digit or a point, and moves the guess to the typed value; see [catalog.Round.TypeGuess].
 func (d *State) TypeGuess(dial *route.Screen, key string) {
-	round := d.duel().Rounds[dial.Round]
-	if !round.Places {
-		d.typed, d.guesses[round.Name] = round.Guess.Type(d.typed, key)
-	} else if n, _ := strconv.Atoi(key); n > 0 && n <= len(round.Guess.Values) {
-		d.Turn(dial, n-1)
+	d.typed, d.guesses[dial.Round] = d.duel().Rounds[dial.Round].TypeGuess(d.typed, key)
+}
+
+// Refusal says why the number that was typed on a screen is not a guess. It is usually empty.
+func (d *State) Refusal(s *route.Screen) i18n.Text {
+	if d.typed == "" || !d.Guessing(s) || d.HasGuess(s) {
+		return i18n.Text{}
 	}
+	return d.duel().Rounds[s.Round].RefuseGuess(d.typed)
 }
 
 // CheckGuess commits to the guess on a dial, and turns the dial to its run. A guess at the attack counts as a

@@ -8,8 +8,16 @@ import (
 )
 
 // WarnOrGoOn is like [Walker.GoOn], except where that would give an answer away to a user who has not tried.
-// There the first call only says so. A clicker's keys do not use it.
+// There the first call only says so. It also refuses and clears a typed number that is not a guess.
+// A clicker's keys do not use it.
 func (w *Walker) WarnOrGoOn() {
+	if w.cursor.Shows(route.KindDial) {
+		if refusal := w.duel.Refusal(w.cursor.Visited()); !refusal.IsZero() {
+			w.mover.TurnDial(0)
+			w.app.Notice = refusal.In(w.app.Lang)
+			return
+		}
+	}
 	if warning := w.warning(); !warning.IsZero() && !w.display.Warned() {
 		w.display.SetWarned()
 		w.app.Notify(warning)
