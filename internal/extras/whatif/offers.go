@@ -114,29 +114,37 @@ func (m *menu) ranged(ctx context.Context, lengths []length, write func(time.Dur
 	if len(lengths) == 0 || !m.x.plus(write(lengths[0].d)).possible(ctx) {
 		return
 	}
-	var offer catalog.Offer
+	lasting := func(d time.Duration) (catalog.OfferOption, error) { return m.x.faultOption(write(d), d) }
+	offer := catalog.Offer{Subject: catalog.TranslationsOf(subject(m.x.parse(write(lengths[0].d))[0]))}
 	for _, l := range lengths {
-		change := write(l.d)
-		faults := m.x.parse(change)
-		if len(faults) < len(split(change)) { // a time is beyond the limit of the language
+		option, err := lasting(l.d)
+		if err != nil { // a time is beyond the limit of the language
 			break
 		}
-		text := m.x.predicate(faults[0])
-		if len(faults) > 1 {
-			text = i18n.Sprintf("%v and %v after %v", "%[1]v，%[3]v 后%[2]v", text, m.x.predicate(faults[1]), l.d)
-		}
-		option := catalog.OfferOption{
-			Text:   catalog.TranslationsOf(text),
-			Note:   catalog.TranslationsOf(l.note),
-			Change: m.x.plus(change).change,
-		}
-		if l.d > 0 {
-			option.Length = i18n.Duration(l.d)
-		}
-		offer.Subject, offer.Options = catalog.TranslationsOf(subject(faults[0])), append(offer.Options, option)
+		option.Note = catalog.TranslationsOf(l.note)
+		offer.Options = append(offer.Options, typeable(option, lasting))
 	}
 	offer.Default = len(offer.Options) / 2
 	m.offers = append(m.offers, offer)
+}
+
+// faultOption returns the option that adds a change of length d, which is 0 if it has none.
+// The errors are those of [New].
+func (x *Experiment) faultOption(change string, d time.Duration) (catalog.OfferOption, error) {
+	y := x.plus(change)
+	if err := y.settings.Check(); err != nil {
+		return catalog.OfferOption{}, err
+	}
+	faults := x.parse(change)
+	text := x.predicate(faults[0])
+	if len(faults) > 1 {
+		text = i18n.Sprintf("%v and %v after %v", "%[1]v，%[3]v 后%[2]v", text, x.predicate(faults[1]), d)
+	}
+	option := catalog.OfferOption{Text: catalog.TranslationsOf(text), Change: y.change}
+	if d > 0 {
+		option.Length = i18n.Duration(d)
+	}
+	return option, nil
 }
 
 func (m *menu) client(ctx context.Context, a trace.ActorView) {

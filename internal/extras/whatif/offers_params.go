@@ -20,20 +20,12 @@ func (m *menu) parameters(ctx context.Context) {
 			continue
 		}
 		offer := catalog.Offer{Subject: catalog.TranslationsOf(i18n.New("the run", "全局参数"))}
+		lasting := func(d time.Duration) (catalog.OfferOption, error) { return m.x.paramOption(name, instant(d)) }
 		for _, value := range m.otherValues(name) {
-			if len(m.offers) == limit || m.x.settings.Scenario.CheckSetting(name, value) != nil {
-				continue
+			option, err := m.x.paramOption(name, value)
+			if err == nil && len(m.offers) < limit && m.affects(ctx, m.x.withParam(name, value)) {
+				offer.Options = append(offer.Options, typeable(option, lasting))
 			}
-			y := m.x.withParam(name, value)
-			if !m.affects(ctx, y) {
-				continue
-			}
-			option := catalog.OfferOption{Text: catalog.TranslationsOf(setting(name, value)), Change: y.change}
-			if d := m.x.duration(value); d > 0 {
-				option.Length = i18n.Duration(d)
-				option.Text = catalog.TranslationsOf(i18n.Sprintf("%v instead of %v", "%v（原为 %v）", setting(name, value), m.x.duration("$"+name)))
-			}
-			offer.Options = append(offer.Options, option)
 		}
 		if name == "ttl" { // a longer lease and shorter work are the usual first remedies
 			offer.Default = len(offer.Options) / 2
@@ -42,6 +34,21 @@ func (m *menu) parameters(ctx context.Context) {
 			m.offers = append(m.offers, offer)
 		}
 	}
+}
+
+// paramOption returns the option that sets a parameter. The error says why it cannot have that value.
+func (x *Experiment) paramOption(name, value string) (catalog.OfferOption, error) {
+	if err := x.settings.Scenario.CheckSetting(name, value); err != nil {
+		return catalog.OfferOption{}, err
+	}
+	text := setting(name, value)
+	option := catalog.OfferOption{Change: x.withParam(name, value).change}
+	if d := x.duration(value); d > 0 {
+		option.Length = i18n.Duration(d)
+		text = i18n.Sprintf("%v instead of %v", "%v（原为 %v）", text, x.duration("$"+name))
+	}
+	option.Text = catalog.TranslationsOf(text)
+	return option, nil
 }
 
 func (m *menu) otherValues(name string) []string {

@@ -3,6 +3,8 @@ package whatif
 import (
 	"flag"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -52,6 +54,43 @@ func checkOffers(t *testing.T, x *Experiment, base *trace.Trace, step int) {
 			t.Errorf("%s: %q lacks %q", where, o.Text, o.Length)
 		}
 		checkWords(t, o.Text, trial.Name, trial.Effect)
+		if number, _, hasLength := strings.Cut(o.Length, " "); hasLength {
+			for _, typed := range []string{number, o.Length} {
+				if again := o.WithLength(typed); !again.Change.Equal(o.Change) || !maps.Equal(again.Text, o.Text) {
+					t.Errorf("%s: typing %q gives %q, %q", where, typed, again.Text, again.Change)
+				}
+			}
+		}
+	}
+}
+
+func TestOffers_typedLength(t *testing.T) {
+	x := safeRelease()
+	step, _, _ := moment.Find(must(x.Run(t.Context())).Trace, "102ms")
+	offers := must(x.Offers(t.Context(), step))
+	for _, tt := range []struct{ offer, typed, want string }{
+		{"pauses for 300 ms", " １.５ｓ ", "pause A at 102ms for 1.5s"},
+		{"pauses for 300 ms", "1,500", "pause A at 102ms for 1.5s"},
+		{"pauses for 300 ms", "250us", "pause A at 102ms for 0.25ms"},
+		{"restarts empty", "2m", "restart redis at 120.103s from empty"},
+		{"the TTL is 600 ms", "390", "ttl=390ms"},
+		{"the TTL is 600 ms", "0", "too short"},
+		{"the TTL is 600 ms", "-1s", "negative"},
+		{"the TTL is 600 ms", "1s; crash A at 2ms", "bad duration"},
+		{"is cut off", "10000h", "longer than 10,000 hours"},
+	} {
+		i := slices.IndexFunc(offers, func(o catalog.Offer) bool {
+			return strings.Contains(o.Options[o.Default].Text[i18n.English], tt.offer)
+		})
+		got := offers[i].Options[offers[i].Default].WithLength(tt.typed)
+		result := fmt.Sprint(got.Change)
+		if got.Change.IsZero() {
+			result = got.Note[i18n.English]
+			checkWords(t, got.Note)
+		}
+		if !strings.Contains(result, tt.want) {
+			t.Errorf("%s, typed %q: got %s, want %s", tt.offer, tt.typed, result, tt.want)
+		}
 	}
 }
 

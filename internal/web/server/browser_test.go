@@ -50,7 +50,7 @@ func TestLab_inBrowser(t *testing.T) {
 	for name, test := range map[string]func(reader){
 		"whatIf": whatIf, "address": address, "breakIt": breakIt, "stopSearch": stopSearch, "mistakes": mistakes, "otherPages": otherPages, "duelRun": duelRun,
 		"fixOfEnding": fixOfEnding, "fromSheet": fromSheet, "ownWin": ownWin, "changedDialRun": changedDialRun,
-		"backAndOn": backAndOn,
+		"backAndOn": backAndOn, "typedLength": typedLength,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -119,6 +119,32 @@ func whatIf(r reader) {
 	r.Press(kb.Enter)
 	r.shows(least, 3)
 	r.WaitText("#threshold", "takes a pause of 202 ms")
+}
+
+func typedLength(r reader) {
+	const typed = safe + "|pause A at 102ms for 45s"
+	r.open(start(r.t, Config{}))
+	r.Press("w")
+	r.WaitText(".offer:focus", "pauses for 300 ms")
+	r.Press("45")
+	r.panel("pauses for 45 ms")
+	r.Press("<b>", kb.Enter)
+	r.panel(`bad duration "45<b>"`)
+	r.shows(safe, 2)
+	r.Press(strings.Repeat(kb.Backspace, 3), "s", kb.Enter)
+	r.shows(typed, 3)
+	r.WaitText("#threshold", "it takes a pause of 202 ms")
+	r.Reload()
+	r.shows(typed, 3)
+
+	r.Press("w")
+	r.panel("the TTL is 600 ms")
+	r.Click(`#lab input[aria-label*="the TTL"]`)
+	r.Press("390")
+	r.panel("the TTL is 390 ms")
+	r.Click("#lab li:focus-within .offer")
+	r.shows(safe+"|ttl=390ms|pause A at 102ms for 45s", 4)
+	r.WaitText("#threshold", "it takes a pause of")
 }
 
 // backAndOn goes on with Enter after a change that began with the mouse, and takes the change back with Back.

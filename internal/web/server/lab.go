@@ -20,9 +20,10 @@ type offer struct {
 }
 
 type option struct {
-	Text i18n.Text `json:"text"`
-	Note i18n.Text `json:"note"`
-	Run  string    `json:"run"`
+	Text   i18n.Text `json:"text"`
+	Note   i18n.Text `json:"note"`
+	Length string    `json:"length"`
+	Run    string    `json:"run"` // empty if the typed length is refused
 }
 
 func (p *player) offers(ctx context.Context, q request) (any, error) {
@@ -32,7 +33,14 @@ func (p *player) offers(ctx context.Context, q request) (any, error) {
 	for i, f := range found {
 		out[i] = offer{Subject: textOf(f.Subject), Chosen: f.Default}
 		for _, o := range f.Options {
-			out[i].Options = append(out[i].Options, option{textOf(o.Text), textOf(o.Note), nameOf(setup.Variant, o.Change)})
+			if q.Length != "" && o.WithLength != nil {
+				o = o.WithLength(q.Length)
+			}
+			to := option{Text: textOf(o.Text), Note: textOf(o.Note), Length: o.Length}
+			if !o.Change.IsZero() {
+				to.Run = nameOf(setup.Variant, o.Change)
+			}
+			out[i].Options = append(out[i].Options, to)
 		}
 	}
 	return out, err

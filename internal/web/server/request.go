@@ -18,6 +18,7 @@ type request struct {
 	Page   string `json:"page"`   // a path of the site
 	Run    string `json:"run"`    // see nameOf
 	Event  int    `json:"event"`  // a step of the run's trace
+	Length string `json:"length"` // a typed duration, for all offers that have one
 	Search string `json:"search"` // chosen by the script; the same value continues a search
 }
 

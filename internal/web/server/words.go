@@ -13,6 +13,7 @@ var words = map[string]i18n.Text{
 	"noOffers":      uitext.NoOffers,
 	"less":          i18n.New("Less: {0}", "减少：{0}"),
 	"more":          i18n.New("More: {0}", "增加：{0}"),
+	"length":        i18n.New("Type a duration: {0}", "输入时长：{0}"),
 	"typed":         i18n.New("Or write a fault, as in a scenario file", "也可以按场景文件的写法输入故障"),
 	"run":           i18n.New("Run", "运行"),
 	"running":       i18n.New("Running your change…", "正在运行你的改动……"),

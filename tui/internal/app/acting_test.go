@@ -137,6 +137,53 @@ func TestActing_nextSession(t *testing.T) {
 	}
 }
 
+func TestWhatIf_typedLength(t *testing.T) {
+	lib, id := orders(t)
+	for _, c := range []struct{ keys, shown, runs string }{
+		{"390", "pauses for ◂ 390 ms ▸", "for 390ms'"},
+		{"45s", "pauses for ◂ 45 s ▸", "for 45s'"},
+		{"1m30s", "pauses for ◂ 90 s ▸", "for 90s'"},
+		{"right 2", "pauses for ◂ 2 s ▸", "for 2s'"}, // in place of 1 s
+		{"39x backspace", "pauses for ◂ 39 ms ▸", "for 39ms'"},
+		{"390 left", "pauses for ◂ 50 ms ▸", "for 50ms'"},
+		{"390 esc", "pauses for ◂ 300 ms ▸", "for 300ms'"},
+		{"down down down 250", "from redis for ◂ 250 ms ▸", "from 102ms to 352ms'"},
+		{"G up 390", "◂ 390 ms ▸ instead of", "=390ms"},
+		{"45x", `◂ ? ▸   bad duration "45x"`, ""},
+		{"G up up 0", "at least 10ms", ""},
+		{"down 5", "crashes   this has no duration", ""},
+	} {
+		t.Run(c.keys, func(t *testing.T) {
+			a, _ := open(t, lib, tui.Options{Lesson: id, Variant: "compare-and-delete", At: "102ms"})
+			screentest.Resize(a, 80, 24)
+			screentest.Press(a, strings.Fields("w "+c.keys)...)
+			screentest.WantSeen(t, a, c.shown)
+			screentest.Press(a, "enter")
+			if c.runs == "" {
+				screentest.WantSeen(t, a, "What if", c.shown, "[compare-and-delete]")
+				return
+			}
+			screentest.Press(a, "y")
+			screentest.WantSeen(t, a, c.runs)
+		})
+	}
+}
+
+func TestWhatIf_typedLengthInNextSession(t *testing.T) {
+	lib, id := orders(t)
+	opts := tui.Options{
+		Lesson: id, Variant: "compare-and-delete", At: "102ms", ProgressFile: filepath.Join(t.TempDir(), "progress.json"),
+	}
+	a, _ := open(t, lib, opts)
+	screentest.Resize(a, 80, 24)
+	screentest.Press(a, "w", "11m0.5s", "enter", "1", "q", "q")
+
+	a, _ = open(t, lib, tui.Options{Lesson: id, ProgressFile: opts.ProgressFile})
+	screentest.Resize(a, 80, 24)
+	screentest.Press(a, "3", "v", "y")
+	screentest.WantSeen(t, a, "for 11m0.5s'")
+}
+
 // BenchmarkLessonFrame draws 200×50 cells at the first broken rule. The limit is 5 ms.
 func BenchmarkLessonFrame(b *testing.B) {
 	for _, c := range [][2]string{{tracetest.MisDeleteID, "del"}, {"zookeeper/02-herd", "herd-1000"}} {

@@ -17,6 +17,9 @@ func (p *Player) Prompt() *screen.Prompt { return p.display.Prompt() }
 
 // Remark implements [screen.Editor].
 func (p *Player) Remark() string {
+	if p.display.TypingInDialog() {
+		return ""
+	}
 	if !p.display.Naming() {
 		return p.display.HitNumber()
 	}
@@ -26,8 +29,12 @@ func (p *Player) Remark() string {
 	return ""
 }
 
-// Type edits a variant's name, or edits the query and moves to its first hit.
+// Type passes a key to the dialog, edits a variant's name, or edits the query and moves to its first hit.
 func (p *Player) Type(msg tea.KeyPressMsg) {
+	if p.display.TypingInDialog() {
+		p.display.Dialog().Type(msg)
+		return
+	}
 	if p.display.Naming() {
 		p.experiments.TypeName(msg)
 		return

@@ -1,8 +1,9 @@
 // The server's answers; lab.go and search.go document the fields.
 
+type OfferOption = { text: Words; note: Words; length: string; run: string };
 interface Offer {
   subject: Words;
-  options: { text: Words; note: Words; run: string }[];
+  options: OfferOption[];
   chosen: number;
 }
 interface Trial {
@@ -24,7 +25,7 @@ interface Answers {
   command: string;
 }
 
-type LabRequest = { run: string; event?: number; search?: string };
+type LabRequest = { run: string; event?: number; length?: string; search?: string };
 type Progress = { faults: number; tried: number; of: number; runs: number; note: Words };
 type Finding = { title: Words; text: Words; more: boolean; run?: string; event?: number };
 type SearchLine = { progress?: Progress; result?: Finding; error?: Words };

@@ -83,6 +83,11 @@ type OfferOption struct {
 	Length string       // the part of Text that varies, such as "300 ms"; may be empty
 	Note   Translations // such as "past the end of its lease"; may be empty
 	Change Change       // the whole change, including that of the setup
+
+	// WithLength returns the option with a typed duration in place of Length, and makes no run. A bare
+	// number has the unit of Length. If the duration is refused, Change is zero and Note says why.
+	// It is nil if Length is empty.
+	WithLength func(typed string) OfferOption
 }
 
 // Trial is a changed run.

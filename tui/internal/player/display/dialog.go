@@ -1,6 +1,8 @@
 package display
 
 import (
+	tea "charm.land/bubbletea/v2"
+
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -21,6 +23,9 @@ type Dialog struct {
 	Persistent  bool         // it stays open while the user steps
 	Unrequested bool         // it opened unasked, so it leaves the arrows to the player
 	Scroll      int          // the card's first visible row
+
+	Prompt screen.Prompt         // optional
+	Type   func(tea.KeyPressMsg) // takes all keys while Prompt is active
 }
 
 // Dialog returns the open dialog, or nil.

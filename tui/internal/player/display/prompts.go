@@ -7,13 +7,19 @@ import (
 
 var textName = i18n.New("name: ", "名称：")
 
-// Prompt returns the line in which the user types: a variant's new name, or else the search's query.
+// Prompt returns the line in which the user types: a dialog's, a variant's new name, or else the search's query.
 func (d *State) Prompt() *screen.Prompt {
+	if d.TypingInDialog() {
+		return &d.dialog.Prompt
+	}
 	if d.naming.Active {
 		return &d.naming
 	}
 	return &d.search.Prompt
 }
+
+// TypingInDialog reports whether the open dialog's prompt is active.
+func (d *State) TypingInDialog() bool { return d.dialog != nil && d.dialog.Prompt.Active }
 
 // ClosePrompts ends all typing.
 func (d *State) ClosePrompts() { d.search.Active, d.naming.Active = false, false }

@@ -2,7 +2,10 @@ package experiment
 
 import (
 	"context"
+	"slices"
 	"strings"
+
+	tea "charm.land/bubbletea/v2"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
@@ -18,6 +21,8 @@ import (
 
 var (
 	textFindBreak = i18n.New("find the shortest way to break this lock", "找出让这把锁出错的最简方式")
+	textLength    = i18n.New("how long: ", "时长：")
+	textNoLength  = i18n.New("this has no duration", "这一项没有时长")
 )
 
 // menu is the state of "what if".
@@ -25,7 +30,8 @@ type menu struct {
 	entries []*entry
 	at      int
 	ready   bool
-	typed   []func() // keys pressed before the offers arrived
+	typed   []func()       // keys pressed before the offers arrived
+	length  *screen.Prompt // a duration for the chosen entry; empty while it is not active
 }
 
 // entry is an offer of the library, or an action that is listed like one.
@@ -34,7 +40,17 @@ type entry struct {
 	do            func() // nil for an offer
 }
 
-func (e *entry) option() catalog.OfferOption { return e.Options[e.Default] }
+// option returns the chosen option, with the typed length if there is one.
+func (e *entry) option(length string) catalog.OfferOption {
+	o := e.Options[e.Default]
+	switch {
+	case length == "":
+		return o
+	case o.WithLength == nil:
+		return catalog.OfferOption{Text: o.Text, Note: catalog.TranslationsOf(textNoLength)}
+	}
+	return o.WithLength(length)
+}
 
 func actionEntry(subject, text i18n.Text, do func()) *entry {
 	options := []catalog.OfferOption{{Text: catalog.TranslationsOf(text)}}
@@ -68,6 +84,7 @@ func (m *menu) lengthen(by int) {
 func (x *Dialogs) WhatIf() {
 	m := &menu{}
 	d := &display.Dialog{Card: func() *card.Card { return x.menuCard(m) }, Move: m.move, Keys: x.menuKeys(m)}
+	m.length, d.Type = &d.Prompt, func(msg tea.KeyPressMsg) { x.typeLength(m, msg) }
 	x.display.Open(d)
 	lab, setup, step := x.app.Library.Lab, x.cursor.Run().Setup, x.cursor.ShownStep()
 	x.jobs.Start(runs.SlotDialog, func(ctx context.Context) func() {
@@ -88,7 +105,7 @@ func (x *Dialogs) WhatIf() {
 
 func (x *Dialogs) menuKeys(m *menu) []screen.Key {
 	page := func() int { return x.walker.Frame().Room() }
-	return append([]screen.Key{
+	keys := []screen.Key{
 		{
 			Names: []string{"left", "h"}, Help: i18n.New("shorter", "缩短"), Do: func() { m.lengthen(-1) },
 			Hints: []screen.Hint{{
@@ -97,10 +114,45 @@ func (x *Dialogs) menuKeys(m *menu) []screen.Key {
 			}},
 		},
 		{Names: []string{"right", "l"}, Help: i18n.New("longer", "加长"), Do: func() { m.lengthen(1) }},
-		screen.Action(i18n.New("run it", "运行"), func() { m.with(x.choose) }, "enter"),
+		screen.Action(i18n.New("run it", "运行"), func() { x.choose(m) }, "enter"),
 		screen.Unhinted(screen.Action(textFindBreak, x.BreakIt, "b")),
-		screen.Action(i18n.New("cancel", "取消"), x.display.CloseDialog, "esc", "q", "w"),
-	}, screen.PageKeys(page, m.jump)...)
+	}
+	cancel := screen.Action(i18n.New("cancel", "取消"), x.display.CloseDialog, "esc", "q", "w")
+	return slices.Concat(keys, x.lengthKeys(m), []screen.Key{cancel}, screen.PageKeys(page, m.jump))
+}
+
+// lengthKeys returns the keys that begin a typed length.
+func (x *Dialogs) lengthKeys(m *menu) []screen.Key {
+	var keys []screen.Key
+	for key := range strings.SplitSeq("0123456789.", "") {
+		keys = append(keys, screen.Key{Names: []string{key}, Do: func() {
+			*m.length = screen.Prompt{Active: true, Label: x.app.Text(textLength)}
+			m.length.SetValue(key)
+		}})
+	}
+	keys[0].Help = i18n.New("any digit: type a duration", "任意数字：输入时长")
+	keys[0].Hints = []screen.Hint{{
+		Rank: screen.ActionRank, Text: i18n.New("type it", "输入时长"), Keys: []string{"0–9"},
+		When: func() bool { return len(m.entries) > 0 && m.entries[m.at].option("").WithLength != nil },
+	}}
+	return keys
+}
+
+// typeLength handles a key while the user types a length. Escape drops the text; so does an arrow, before it moves.
+func (x *Dialogs) typeLength(m *menu, msg tea.KeyPressMsg) {
+	switch msg.Code {
+	case tea.KeyEnter:
+		x.choose(m)
+	case tea.KeyEsc:
+		*m.length = screen.Prompt{}
+	case tea.KeyUp, tea.KeyDown, tea.KeyLeft, tea.KeyRight:
+		*m.length = screen.Prompt{}
+		if arrow := screen.FindKey(x.app.Top().Keys(), msg.String()); arrow != nil {
+			x.app.Perform(arrow)
+		}
+	default:
+		m.length.Edit(msg)
+	}
 }
 
 // entries puts the change that was undone here before the offers, and the actions of an
@@ -122,12 +174,16 @@ func (x *Dialogs) entries(offers []catalog.Offer) []*entry {
 	return all
 }
 
-func (x *Dialogs) choose(e *entry) {
-	if e.do != nil {
-		e.do()
-		return
-	}
-	x.change(e.option().Change, x.learner.Asks())
+// choose runs the chosen entry, unless that refuses the typed length.
+func (x *Dialogs) choose(m *menu) {
+	length := m.length.Value()
+	m.with(func(e *entry) {
+		if change := e.option(length).Change; !change.IsZero() {
+			x.change(change, x.learner.Asks())
+		} else if e.do != nil && length == "" {
+			e.do()
+		}
+	})
 }
 
 func (x *Dialogs) menuCard(m *menu) *card.Card {
@@ -144,9 +200,9 @@ func (x *Dialogs) menuCard(m *menu) *card.Card {
 		}
 		pointer, look := b.Pointer(i == m.at)
 		head := cells.Line{{Text: card.Pad(subject, width), Look: look}, pointer}
-		b.Item(head, x.entryText(e, i == m.at), i == m.at, func(int) {
+		b.Item(head, x.entryText(m, e), i == m.at, func(int) {
 			if m.at == i {
-				x.choose(e)
+				x.choose(m)
 			}
 			m.at = i
 		})
@@ -163,11 +219,14 @@ func (x *Dialogs) menuCard(m *menu) *card.Card {
 }
 
 // entryText shows a chosen entry with its note, and with arrows around a length that varies.
-func (x *Dialogs) entryText(e *entry, chosen bool) cells.Line {
-	o, sign := e.option(), x.app.Theme.Sign
-	text := x.app.Words(o.Text)
-	if !chosen {
-		return cells.Line{{Text: text}}
+func (x *Dialogs) entryText(m *menu, e *entry) cells.Line {
+	if e != m.entries[m.at] {
+		return cells.Line{{Text: x.app.Words(e.option("").Text)}}
+	}
+	o, sign := e.option(m.length.Value()), x.app.Theme.Sign
+	text, note := x.app.Words(o.Text), looks.Dim
+	if o.Change.IsZero() {
+		note = looks.Bad
 	}
 	line := cells.Line{{Text: text, Look: looks.Title}}
 	if before, after, ok := strings.Cut(text, o.Length); ok && o.Length != "" && len(e.Options) > 1 {
@@ -177,5 +236,5 @@ func (x *Dialogs) entryText(e *entry, chosen bool) cells.Line {
 			{Text: after, Look: looks.Title},
 		}
 	}
-	return append(line, cells.Span{Text: "   " + x.app.Words(o.Note), Look: looks.Dim})
+	return append(line, cells.Span{Text: "   " + x.app.Words(o.Note), Look: note})
 }
