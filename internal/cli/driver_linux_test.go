@@ -151,7 +151,7 @@ func TestPlay_driver(t *testing.T) {
 		if got := d.Lab.Command(catalog.Setup{Lesson: library.RecordedID}, "2ms"); got != want {
 			t.Errorf("y copies %s", got)
 		}
-		if _, _, err := d.Browse(t.Context(), library.RecordedID, i18n.English); err != nil {
+		if _, err := d.Browse(t.Context(), library.RecordedID, i18n.English); err != nil {
 			t.Errorf("the browser has no page: %v", err)
 		}
 	}, "play", "redis/02", "--set", "work=1s", "--", "python3", "driver.py")

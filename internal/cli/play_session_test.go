@@ -57,36 +57,36 @@ func TestBrowse_servesUntilTheSessionEnds(t *testing.T) {
 	write(t, "mine.scn", mine)
 	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
 	var session *catalog.Content
-	var front string
+	var front catalog.Served
 	inSession(t, func(d *catalog.Content) {
 		session = d
 		for id, want := range map[string]string{"": "redis/02", "redis/02-del-mis-delete": "<title>DEL", "mine.scn": "<title>One lock"} {
 			ctx, cancel := context.WithCancel(t.Context())
-			got, started, err := session.Browse(ctx, id, i18n.English)
+			got, err := session.Browse(ctx, id, i18n.English)
 			cancel()
-			if err != nil || started || !strings.HasPrefix(got, "http://127.0.0.1:") {
-				t.Fatalf("%q: %q, started %t, %v", id, got, started, err)
+			if err != nil || got.Started || !strings.HasPrefix(got.Address, "http://127.0.0.1:") {
+				t.Fatalf("%q: %+v, %v", id, got, err)
 			}
-			answer, err := client.Get(got)
+			answer, err := client.Get(got.Address)
 			if err != nil {
 				t.Fatal(err)
 			}
 			body, _ := io.ReadAll(answer.Body)
 			answer.Body.Close()
 			if !strings.Contains(string(body), want) {
-				t.Errorf("%s lacks %q", got, want)
+				t.Errorf("%s lacks %q", got.Address, want)
 			}
 		}
-		front, _, _ = session.Browse(t.Context(), "", i18n.English)
-		if address, _, _ := session.Browse(t.Context(), "", i18n.Chinese); address != front+"#lang=zh" {
-			t.Errorf("in the other language: %s", address)
+		front, _ = session.Browse(t.Context(), "", i18n.English)
+		if got, _ := session.Browse(t.Context(), "", i18n.Chinese); got.Address != front.Address+"#lang=zh" {
+			t.Errorf("in the other language: %s", got.Address)
 		}
 	}, "mine.scn")
-	if answer, err := client.Get(front); err == nil {
+	if answer, err := client.Get(front.Address); err == nil {
 		answer.Body.Close()
 		t.Error("the port is still open")
 	}
-	if _, _, err := session.Browse(t.Context(), "", i18n.English); err == nil {
+	if _, err := session.Browse(t.Context(), "", i18n.English); err == nil {
 		t.Error("a late request starts a browser")
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"database/sql"
 	"errors"
 	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"os/exec"
@@ -14,7 +15,10 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/internal/web/runpage/browsertest"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
 func TestWeb_servesUntilASignal(t *testing.T) {
@@ -29,9 +33,9 @@ func TestWeb_servesUntilASignal(t *testing.T) {
 		args, browser, want string
 		notice              bool
 	}{
-		{syscall.SIGINT, "web --no-open", "./missing", "redis/02", false},
+		{syscall.SIGINT, "web --no-open --port 0", "./missing", "redis/02", false},
 		{syscall.SIGHUP, "web mine.scn --set ttl=1s", "sh browser", "<title>One lock, two clients", false},
-		{syscall.SIGTERM, "web redis/02 --lang zh", "./missing", `<html lang="zh`, true},
+		{syscall.SIGTERM, "web redis/02 --lang zh --port 0", "./missing", `<html lang="zh`, true},
 	} {
 		t.Setenv("BROWSER", tt.browser)
 		var stderr strings.Builder
@@ -50,6 +54,95 @@ func TestWeb_servesUntilASignal(t *testing.T) {
 		if err := cmd.Wait(); err != nil || strings.Count(stderr.String(), "\n") > 1 != tt.notice {
 			t.Errorf("%s: %v, stderr %q", tt.args, err, &stderr)
 		}
+	}
+}
+
+// courseHost must never change, because browsers keep the learners' progress under it.
+const courseHost = "127.0.0.1:21486"
+
+// startWeb starts lockstep web, and returns its address. stop ends it, and returns its notices.
+func startWeb(t *testing.T, args ...string) (address string, stop func() string) {
+	t.Helper()
+	var stderr strings.Builder
+	cmd := child(t, append([]string{"web", "--no-open"}, args...)...)
+	cmd.Stderr = &stderr
+	address, _ = serve(t, cmd)
+	return address, func() string {
+		t.Helper()
+		if err := errors.Join(cmd.Process.Signal(syscall.SIGINT), cmd.Wait()); err != nil {
+			t.Fatal(err)
+		}
+		return stderr.String()
+	}
+}
+
+// Another program may take or free the course's port at any time, so each start must only agree with its own notice.
+func TestWeb_coursePort(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "mine.scn", mine)
+	start := func(args ...string) (onCoursePort, namesIt bool) {
+		address, stop := startWeb(t, args...)
+		return strings.Contains(address, courseHost), strings.Contains(stop(), courseHost)
+	}
+	for _, args := range [][]string{{"mine.scn"}, {"--port", "0"}} {
+		if onCoursePort, namesIt := start(args...); onCoursePort || namesIt {
+			t.Errorf("%q: on the course's port: %t, names it: %t", args, onCoursePort, namesIt)
+		}
+	}
+	if onCoursePort, namesIt := start("redis/02"); onCoursePort == namesIt {
+		t.Errorf("a lesson: on the course's port: %t, names it: %t", onCoursePort, namesIt)
+	}
+
+	taken, err := net.Listen("tcp", courseHost)
+	if err != nil {
+		t.Skipf("another program has the course's port: %v", err)
+	}
+	defer taken.Close()
+	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
+		_, stop := startWeb(t, "--lang", string(lang))
+		if notices := stop(); !strings.Contains(notices, courseHost) || !strings.Contains(notices, i18n.New("progress", "进度").In(lang)) {
+			t.Errorf("while the port is taken, it says %q", notices)
+		}
+	}
+	_, port, _ := net.SplitHostPort(courseHost)
+	wantParts(t, lockstep("web", "--no-open", "--port", port), statusUsage)
+}
+
+func TestBrowse_coursePort(t *testing.T) {
+	t.Setenv("BROWSER", "./missing")
+	inSession(t, func(c *catalog.Content) {
+		got, err := c.Browse(t.Context(), "", i18n.English)
+		if err != nil || strings.Contains(got.Address, courseHost) == strings.Contains(got.Notice.En, courseHost) {
+			t.Errorf("got %+v, %v; want the course's port, or a notice that names it", got, err)
+		}
+	})
+}
+
+func TestWeb_keepsProgressInBrowser(t *testing.T) {
+	b := browsertest.Start(t)
+	visit := func(read func(address string)) {
+		address, stop := startWeb(t, "--lang", "en")
+		read(address)
+		if strings.Contains(stop(), courseHost) {
+			t.Skip("another program has the course's port")
+		}
+	}
+	var before, after string
+	visit(func(address string) {
+		b.Open(address + "path/why/01-local-mutex.html#leg=remember")
+		b.Press("L", "L") // a page records its ending at the first input
+		b.Open(address + "path/redis/02-del-mis-delete.html#leg=move")
+		b.Press("a")
+		b.Open(address)
+		before = b.Text("#onward, #path .progress")
+	})
+	visit(func(address string) {
+		b.Open("about:blank")
+		b.Open(address)
+		after = b.Text("#onward, #path .progress")
+	})
+	if after != before || !strings.Contains(after, "Continue: DEL") || !strings.Contains(after, "✓ done") {
+		t.Errorf("the front page showed %q, and after a restart %q", before, after)
 	}
 }
 

@@ -22,27 +22,27 @@ type sessionBrowser struct {
 	stopped bool
 }
 
-func (w *sessionBrowser) Browse(ctx context.Context, id string, lang i18n.Lang) (address string, started bool, err error) {
+func (w *sessionBrowser) Browse(ctx context.Context, id string, lang i18n.Lang) (_ catalog.Served, err error) {
 	if err := w.serve(ctx, lang); err != nil {
-		return "", false, err
+		return catalog.Served{}, err
 	}
-	address = w.server.URL()
+	address := w.server.URL()
 	if id != "" {
 		if address, err = w.server.URLOf(ctx, catalog.Setup{Lesson: id}, ""); err != nil {
-			return "", false, err
+			return catalog.Served{}, err
 		}
 	}
 	if lang != w.lang {
 		address += "#lang=" + string(lang)
 	}
 	if err := ctx.Err(); err != nil {
-		return "", false, err
+		return catalog.Served{}, err
 	}
 	browser := startBrowser(w.server.Ticket(address))
 	if browser != nil {
 		_ = browser.Process.Release() // a goroutine that waits for it could outlast the session
 	}
-	return address, browser != nil, nil
+	return catalog.Served{Address: address, Started: browser != nil, Notice: w.server.Notice()}, nil
 }
 
 // serve starts the server unless it runs. The server outlasts ctx.

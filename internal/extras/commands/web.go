@@ -23,8 +23,11 @@ The pages are those of export --site. They are served on 127.0.0.1 until you
 press ctrl+c or close the terminal. In a lesson, w offers what can happen at the
 current step, and b searches for a fault that breaks the lock.
 
+The browser keeps your progress by port, so the course always uses the same one.
+If that is taken, it uses another, where your progress does not show.
+
 FILE is a scenario or a recorded run; reload its page after saving the file.
-The address then contains a secret, which keeps other users of the machine out.
+It gets any free port, and a secret address that keeps other users out.
 The variable BROWSER names another browser than the default one.
 Without --lang, the pages follow the browser's language.`
 
@@ -40,7 +43,7 @@ var (
 
 type webFlags struct {
 	cli.MomentFlags
-	port   int
+	port   int // counts only if it was given
 	noOpen bool
 }
 
@@ -64,18 +67,21 @@ func (a *app) webCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, stop := signal.NotifyContext(cmd.Context(), syscall.SIGHUP)
 			defer stop()
-			return a.web(ctx, args, &f)
+			config := server.Config{Log: a.ErrOut, Lang: a.PageLang()}
+			if cmd.Flags().Changed("port") {
+				config.Port = &f.port
+			}
+			return a.web(ctx, args, &f, config)
 		},
 	}
 	f.Add(cmd)
-	cmd.Flags().IntVar(&f.port, "port", 0, "`NUMBER` of the port (default: a free one)")
+	cmd.Flags().IntVar(&f.port, "port", 0, fmt.Sprintf("port `NUMBER`, or 0 for any (the course's is %d)", server.CoursePort))
 	cmd.Flags().BoolVar(&f.noOpen, "no-open", false, "print the address without opening a browser")
 	cli.CompleteFunc(cmd, "port", cobra.NoFileCompletions)
 	return cmd
 }
 
-func (a *app) web(ctx context.Context, args []string, f *webFlags) error {
-	config := server.Config{Port: f.port, Log: a.ErrOut, Lang: a.PageLang()}
+func (a *app) web(ctx context.Context, args []string, f *webFlags, config server.Config) error {
 	var setup catalog.Setup
 	if len(args) == 1 {
 		s, err := a.OpenSubject(ctx, args[0], &f.MomentFlags)
@@ -100,6 +106,9 @@ func (a *app) web(ctx context.Context, args []string, f *webFlags) error {
 	}
 	if err := a.Printf("%s\n", address); err != nil {
 		return err
+	}
+	if notice := srv.Notice(); !notice.IsZero() {
+		fmt.Fprintln(a.ErrOut, notice.In(lang))
 	}
 	fmt.Fprintln(a.ErrOut, webServing.In(lang))
 	if !f.noOpen {

@@ -145,3 +145,11 @@ func guessBeyondTheDial(r reader) {
 		r.finds(hasStar, false)
 	}
 }
+
+// reloadAfterUpgrade reloads a tab whose history has a position that only an earlier edition's dial had.
+func reloadAfterUpgrade(r reader) {
+	d := r.openDuel(lockDelay, "leg=move")
+	r.Eval(`history.replaceState({edition: "earlier", kept: {dials: {move: 99}}}, "")`, nil)
+	r.Reload()
+	r.sees("#headline", d.Attack().Goal.En)
+}

@@ -30,6 +30,8 @@ var (
 	errLarge  = newFailure(http.StatusRequestEntityTooLarge, "The change is too long: the limit is 64 KB.", "改动太长，上限是 64 KB。")
 	errBusy   = newFailure(http.StatusTooManyRequests,
 		"lockstep is busy. Stop the work in other tabs, and try again.", "lockstep 正忙。请先停止其他标签页里的任务，再试一次。")
+	errOutdated = newFailure(http.StatusConflict,
+		"This page is from another version of lockstep. Reload it.", "这个页面来自另一个版本的 lockstep，请刷新。")
 	errSlow = newFailure(http.StatusServiceUnavailable,
 		"This takes more than a minute. Use a shorter run or fewer clients.", "耗时超过一分钟。请缩短运行时长或减少客户端。")
 )

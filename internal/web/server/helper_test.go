@@ -44,6 +44,7 @@ type client struct {
 }
 
 func start(t testing.TB, config Config) *client {
+	config.Port = new(0) // other tests and the developer may need the course's port
 	s, id := must(Listen(config)), misDelete
 	if config.Own != nil {
 		id = config.Own.ID

@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"embed"
 	"errors"
+	"fmt"
 	"io/fs"
 	"net/http"
 	"path"
@@ -21,6 +23,11 @@ var (
 	//go:embed js/*.js
 	modules   embed.FS
 	labScript = sync.OnceValue(func() string { return runpage.DeclareWords(words) + runpage.Bundle(modules, "js/main.js") })
+
+	// edition identifies the pages' scripts. A tab can outlive an upgrade, and would then misread the answers.
+	edition = sync.OnceValue(func() string {
+		return fmt.Sprintf("%.8x", sha256.Sum256([]byte(labScript()+runpage.SharedFiles()["player.js"])))
+	})
 
 	//go:embed lab.css
 	labStyle string
@@ -69,8 +76,9 @@ func (s *Server) render(ctx context.Context, name string) ([]byte, error) {
 	}
 	o := p.Options
 	if p.lab != nil {
+		o.Script = fmt.Sprintf("const edition = %q;\n", edition()) + labScript()
 		// A browser hashes the style for the policy with LF, whatever the checkout has.
-		o.Script, o.Style = labScript(), o.Style+strings.ReplaceAll(labStyle, "\r", "")
+		o.Style += strings.ReplaceAll(labStyle, "\r", "")
 	}
 	var b bytes.Buffer
 	err = p.Page.Write(&b, o)

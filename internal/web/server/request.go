@@ -25,6 +25,9 @@ type request struct {
 // handle reads a request, and runs work for it as a job.
 func (s *Server) handle(w http.ResponseWriter, r *http.Request, work func(context.Context, *player, request) error) error {
 	w.Header().Set("Content-Type", "application/json")
+	if sent := r.Header.Get("Lockstep-Edition"); sent != "" && sent != edition() {
+		return errOutdated
+	}
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
 	if _, large := errors.AsType[*http.MaxBytesError](err); large {
 		return errLarge

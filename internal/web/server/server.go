@@ -26,9 +26,15 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline/moment"
 )
 
+// CoursePort is where the course is served by default. It must never change, because browsers keep
+// a learner's progress by port.
+const CoursePort = 21486
+
 // Config says what to serve besides the lessons, and where.
 type Config struct {
-	Port int       // 0 means any free port
+	// Port is the port to open, where 0 means any free one. Nil means [CoursePort], or any free one
+	// if that is taken or Own is set.
+	Port *int
 	Lang i18n.Lang // empty lets the browser decide
 	// Own is the user's file, or nil. Reopen must then read it again; it is called whenever the
 	// browser loads that page.
@@ -41,6 +47,7 @@ type Config struct {
 type Server struct {
 	config   Config
 	listener net.Listener
+	notice   i18n.Text
 	root     string   // the path of the site; with a file of the user's, it contains a secret
 	tickets  sync.Map // addresses, by the paths that lead to them once
 	site     atomic.Pointer[site.Site]
@@ -64,11 +71,36 @@ func Listen(c Config) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.listener, err = net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(c.Port))); err != nil {
-		return nil, fmt.Errorf("cannot use port %d: %w", c.Port, errors.Unwrap(err))
+	switch {
+	case c.Port != nil:
+		s.listener, err = listen(*c.Port)
+	case c.Own != nil:
+		s.listener, err = listen(0)
+	default:
+		s.listener, err = listen(CoursePort)
+		if err != nil {
+			s.notice = i18n.Sprintf(
+				"Port %[1]d is taken, perhaps by another lockstep.\nYour progress is kept at http://127.0.0.1:%[1]d/ and does not show here.",
+				"端口 %[1]d 已被占用，可能是另一个 lockstep 在运行。\n学习进度保存在 http://127.0.0.1:%[1]d/ 下，这次的地址看不到。", CoursePort)
+			s.listener, err = listen(0)
+		}
+	}
+	if err != nil {
+		return nil, err
 	}
 	return s, nil
 }
+
+func listen(port int) (net.Listener, error) {
+	listener, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
+	if err != nil {
+		return nil, fmt.Errorf("cannot use port %d: %w", port, errors.Unwrap(err))
+	}
+	return listener, nil
+}
+
+// Notice says where the learner's progress is kept if the course could not have its port. Otherwise it is empty.
+func (s *Server) Notice() i18n.Text { return s.notice }
 
 func (s *Server) setSite(own ...runpage.Source) error {
 	pages, err := site.New(site.Config{Own: own, Lang: s.config.Lang, Served: true})

@@ -99,8 +99,18 @@ func TestServe_recordedRun(t *testing.T) {
 
 func TestListen_portTaken(t *testing.T) {
 	address := start(t, Config{}).listener.Addr().(*net.TCPAddr)
-	if _, err := Listen(Config{Port: address.Port}); !address.IP.IsLoopback() || err == nil || !strings.Contains(err.Error(), "cannot use port") {
+	if _, err := Listen(Config{Port: &address.Port}); !address.IP.IsLoopback() || err == nil || !strings.Contains(err.Error(), "cannot use port") {
 		t.Errorf("a second server on %s: %v", address, err)
+	}
+}
+
+func TestServe_tabOfAnotherVersion(t *testing.T) {
+	c := start(t, Config{})
+	c.expect(c.get(c.page), 200, edition())
+	for sent, status := range map[string]int{edition(): 200, "earlier": 409} {
+		r := c.post("command", request{Run: safe})
+		r.Header.Set("Lockstep-Edition", sent)
+		c.expect(r, status, "lockstep")
 	}
 }
 

@@ -32,7 +32,9 @@ func start(lib *catalog.Content, width, height int) *screen.App {
 }
 
 func TestBrowser_showsTheAddress(t *testing.T) {
-	for want, lib := range map[string]*screentest.Session{"Your browser is opening": {}, "No browser was found": {NoBrowser: true}} {
+	for want, lib := range map[string]*screentest.Session{
+		"Your browser is opening": {}, "No browser was found": {NoBrowser: true}, "The port is taken": {Warning: "The port is taken"},
+	} {
 		a, clipboard := start(lib.Content(), 80, 24), new(strings.Builder)
 		a.Terminal = clipboard
 		_, cmd := a.Update(screentest.KeyMsg("o"))

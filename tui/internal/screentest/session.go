@@ -30,9 +30,9 @@ func (s *Session) Content() *catalog.Content {
 func (s *Session) Minutes(id string) int { return 4 + slices.Index(s.Path(), id) }
 
 // Browse supplies [catalog.Content.Browse].
-func (s *Session) Browse(_ context.Context, id string, _ i18n.Lang) (address string, started bool, err error) {
+func (s *Session) Browse(_ context.Context, id string, _ i18n.Lang) (catalog.Served, error) {
 	s.Browsed = append(s.Browsed, id)
-	return "http://127.0.0.1:4567/" + id, !s.NoBrowser, s.Err
+	return catalog.Served{Address: "http://127.0.0.1:4567/" + id, Started: !s.NoBrowser, Notice: i18n.Same(s.Warning)}, s.Err
 }
 
 // Exercises implements [catalog.Practice].

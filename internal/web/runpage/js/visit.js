@@ -7,14 +7,20 @@ import { state } from "./state.js";
 export function savedVisit() {
   const { follows, finished, more, dials, marks, checked, games, tried, revealed } = state;
   return {
+    edition: data.edition,
     finished: [...finished].map((run) => run.name),
     kept: { follows, more, dials, marks, checked, games, tried: [...tried], revealed: [...revealed] },
   };
 }
 
-/** @param {Record<string, unknown> | null} visit as from savedVisit */
+/**
+ * Dials and guesses are indexes into the page's data, so a visit to another edition loses them.
+ * @param {Record<string, unknown> | null} visit as from savedVisit
+ */
 export function restoreVisit(visit) {
-  Object.assign(state, visit?.kept);
+  const kept = asRecord(visit?.kept);
+  const { games = state.games, more = state.more } = kept;
+  Object.assign(state, visit?.edition === data.edition ? kept : { games, more });
   Object.assign(state, { tried: new Set(state.tried), revealed: new Set(state.revealed) });
   rebuildGames();
   for (const run of runs) if (Array.isArray(visit?.finished) && visit.finished.includes(run.name)) state.finished.add(run);
@@ -22,19 +28,17 @@ export function restoreVisit(visit) {
 
 /** @param {string} [address] none at the ending, after which the lesson opens at its start again */
 export function saveBookmark(address) {
-  recordBookmark(data.lesson, address ? { address, follows: state.follows, edition: data.edition, ...savedVisit() } : undefined);
+  recordBookmark(data.lesson, address ? { address, follows: state.follows, ...savedVisit() } : undefined);
 }
 
 /**
- * Returns to where the reader left the lesson, and reports whether there is one. Dials and guesses are
- * indexes into the page's data, so another edition keeps only the games.
+ * Returns to where the reader left the lesson, and reports whether there is one.
  * @param {(address: string) => void} open
  */
 export function resumeVisit(open) {
   const bookmark = bookmarkIn(data.lesson);
   if (!bookmark) return false;
-  const { games } = asRecord(bookmark.kept);
-  restoreVisit(bookmark.edition === data.edition ? bookmark : { ...bookmark, kept: { games } });
+  restoreVisit(bookmark);
   open(bookmark.address);
   state.follows = bookmark.follows === true;
   return true;

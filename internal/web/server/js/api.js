@@ -18,7 +18,7 @@ async function post(name, request, signal) {
   const root = secretRoot.exec(location.pathname)?.[0] ?? "/";
   const body = JSON.stringify({ page: decodeURIComponent(location.pathname.slice(root.length)), ...request });
   const address = `${root}api/${name}`;
-  const headers = { "Content-Type": "application/json" };
+  const headers = { "Content-Type": "application/json", "Lockstep-Edition": edition };
   // Under the page's own referrer policy, a browser may send "Origin: null".
   const response = await fetch(address, { method: "POST", headers, body, signal, referrerPolicy: "origin" }).catch(gone);
   if (!response.ok) throw new Error(say((await response.json().catch(gone)).error));

@@ -1,5 +1,8 @@
 // The server's answers; lab.go and search.go document the fields.
 
+/** Go declares it in pages.go. */
+declare const edition: string;
+
 type OfferOption = { text: Words; note: Words; length: string; run: string };
 interface Offer {
   subject: Words;

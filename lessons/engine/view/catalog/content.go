@@ -21,6 +21,13 @@ type Content struct {
 	Find func(query string) []Findable
 
 	// Browse serves the pages until the program ends, and starts a browser at a lesson, or at
-	// the front page if id is empty. It returns the address, and whether it found a browser.
-	Browse func(ctx context.Context, id string, lang i18n.Lang) (address string, started bool, err error)
+	// the front page if id is empty.
+	Browse func(ctx context.Context, id string, lang i18n.Lang) (Served, error)
+}
+
+// Served is the result of [Content.Browse].
+type Served struct {
+	Address string
+	Started bool      // a browser was found
+	Notice  i18n.Text // plain text about the address; usually empty
 }
