@@ -51,7 +51,7 @@ func TestPlayer_inBrowser(t *testing.T) {
 		"enterAlone": enterAlone, "clicker": clicker, "offRoute": offRoute, "code": code, "play": play, "keys": keys, "presentAndPrint": presentAndPrint,
 		"hook": hook, "userText": userText, "noRequest": noRequest, "sample": sample,
 		"changedRun": changedRun, "laterAnswer": laterAnswer, "missingRun": missingRun, "safeData": safeData, "spoiler": spoiler, "legible": legible, "keyAfterDialog": keyAfterDialog,
-		"durations": durations, "inJava": inJava, "reloadAfterUpgrade": reloadAfterUpgrade,
+		"durations": durations, "inJava": inJava, "starAfterMore": starAfterMore, "reloadAfterUpgrade": reloadAfterUpgrade,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}

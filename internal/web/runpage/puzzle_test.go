@@ -269,6 +269,42 @@ func puzzleStar(r reader) {
 	}
 }
 
+// starAfterMore leaves the puzzle for the narrated variants, and then wins it.
+func starAfterMore(r reader) {
+	const bug, fix = "#variants button:first-child", "#variants button:nth-child(2)"
+	watch := func(variant, keys string) func() {
+		return func() {
+			r.Click(variant)
+			r.Press(keys)
+		}
+	}
+	toViolation := func() {
+		r.Click(bug)
+		for presses := 0; presses < 99 && r.Text("#narration .wrong") == ""; presses++ {
+			r.Press(kb.ArrowRight)
+		}
+	}
+	for name, c := range map[string]struct {
+		look func()
+		star bool
+	}{
+		"only the legend":        {func() {}, true},
+		"the bug's first steps":  {watch(bug, "lll"), true},
+		"the fix":                {watch(fix, kb.End), true},
+		"up to the violation":    {toViolation, false},
+		"the bug's end":          {watch(bug, kb.End), false},
+		"the bug beside the fix": {watch(fix, "c"+kb.End), false},
+	} {
+		r.openDuel(misDelete, "leg=move")
+		r.Click("#more")
+		c.look()
+		r.Press("y")
+		r.Reload()
+		r.Press(winByB)
+		r.finds(fmt.Sprintf(`[%q, document.querySelectorAll(".damage").length, %s]`, name, hasStar), []any{name, 1, c.star})
+	}
+}
+
 func puzzleFocus(r reader) {
 	const focus = `document.activeElement.dataset.key ?? document.activeElement.id`
 	g := r.openPuzzle(misDelete)

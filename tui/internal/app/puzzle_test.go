@@ -151,6 +151,25 @@ func TestPuzzle_starOnlyWithoutHelp(t *testing.T) {
 	}
 }
 
+func TestPuzzle_starAfterNarratedVariants(t *testing.T) {
+	for keys, want := range map[string]bool{
+		"v":                   true,
+		"v right right right": true,
+		"v v end":             true, // the fix
+		"v end":               false,
+		"v m m m m m m m m":   false,
+		"v v c m m m m m m m": false,
+	} {
+		a := atPhase(newcomer(t), delLesson, catalog.AttackPhase)
+		screentest.Press(a, strings.Fields(keys)...)
+		play(atPhase(a, delLesson, catalog.AttackPhase), winOfB)
+		wantTitle(t, a, puzzle.TitleYouBroke)
+		if got := a.Progress.Lesson(delLesson).Broke; got != want {
+			t.Errorf("%s: the star is %t, want %t", keys, got, want)
+		}
+	}
+}
+
 func TestPuzzle_earnedStarSurvivesAHint(t *testing.T) {
 	a := atPhase(returning(t, "6dfd2a08/progress.json"), delLesson, catalog.AttackPhase)
 	play(a, puzzle.Hint+winOfB)

@@ -1,6 +1,6 @@
 // Every way of moving through the runs.
 import { graph, here, runOf } from "./graph.js";
-import { chooseLanguage } from "./reader.js";
+import { chooseLanguage, recordShown } from "./reader.js";
 import {
   counterpart,
   data,
@@ -35,7 +35,16 @@ export function go(step, also = {}) {
   if (!staticScreen()) state.entered.add(state.run);
   if (atEnd() || here().screen.last) state.finished.add(state.run);
   if (atEnd()) state.playing = false;
+  if (graph.duel && showsBug()) recordShown(data.lesson);
   update();
+}
+
+/** Reports whether the screen shows a broken rule outside the duel's own runs, which gives the attack away. */
+function showsBug() {
+  const { run, step, compared } = state;
+  /** @param {Cursor} cursor */
+  const isBroken = (cursor) => !cursor.run.round && cursor.run.violations.some((v) => v.step <= cursor.step);
+  return isBroken({ run, step }) || (!!compared && isBroken({ run: compared, step: shownBeside(compared) }));
 }
 
 /**

@@ -82,6 +82,9 @@ type beside struct {
 	run     *runs.Run
 }
 
+// Beside returns the run that is shown beside the cursor's, or nil.
+func (d *State) Beside() *runs.Run { return d.beside.run }
+
 // SetBeside shows a variant beside the cursor's. A nil run removes it.
 func (d *State) SetBeside(variant string, run *runs.Run) { d.beside = beside{variant, run} }
 

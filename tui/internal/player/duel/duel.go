@@ -4,6 +4,8 @@
 package duel
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/route"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
@@ -92,6 +94,14 @@ func (d *State) Visit(s *route.Screen) {
 	d.notePastChoice(s)
 	showsAnswer := s.Phase == catalog.AttackPhase && s.Kind != route.KindPuzzle && !d.Guessing(s)
 	if showsAnswer || d.variants.IsAfter(s, catalog.AttackPhase) {
+		d.variants.Progress().SetShown(d.variants.LessonID(), catalog.AttackPhase)
+	}
+}
+
+// GiveAway records that the user has seen the bug outside the duel, so that the attack earns no star.
+// The lesson need not have a duel.
+func (d *State) GiveAway() {
+	if slices.ContainsFunc(d.variants.Phases(), func(p catalog.Phase) bool { return p.Name == catalog.AttackPhase }) {
 		d.variants.Progress().SetShown(d.variants.LessonID(), catalog.AttackPhase)
 	}
 }

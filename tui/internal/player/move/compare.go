@@ -45,6 +45,7 @@ func (m *Mover) LoadBeside() {
 			return
 		}
 		m.display.SetBeside(other, run)
+		m.noteBug()
 	})
 }
 

@@ -68,6 +68,31 @@ func (m *Mover) SetStep(step int) {
 		m.display.CloseCode()
 	}
 	m.learner.RememberStep()
+	m.noteBug()
+}
+
+// noteBug tells the duel if the screen shows a broken rule outside the duel's own runs.
+func (m *Mover) noteBug() {
+	if m.cursor.InActivity() {
+		return
+	}
+	step := m.cursor.ShownStep()
+	shown := isBrokenBy(m.cursor.Run(), step)
+	if beside := m.display.Beside(); beside != nil {
+		besideStep := beside.Timeline.SameInstant(m.cursor.Timeline(), step)
+		if m.cursor.AtEnd() {
+			besideStep = beside.Timeline.Len()
+		}
+		shown = shown || isBrokenBy(beside, besideStep)
+	}
+	if shown {
+		m.duel.GiveAway()
+	}
+}
+
+func isBrokenBy(run *runs.Run, step int) bool {
+	violations := run.Timeline.Trace.Violations()
+	return len(violations) > 0 && violations[0].Step <= step
 }
 
 // Advance moves by n steps. It stops at the last step first; the next call moves to the
