@@ -153,6 +153,17 @@ func visitFrontHints(v visitor, _ *Site) {
 	}
 }
 
+func visitFrontWin(v visitor, _ *Site) {
+	inProgress := coursePath(syllabus.Path()[0])
+	v.visit(inProgress + "#lang=en")
+	v.Press(kb.Enter)
+	v.visit(Index + "#lang=en")
+	v.Press(duelOf(v.t, showcase).Puzzle.ShortestWin(0))
+	v.Reload()
+	v.sees(`[data-lesson="`+showcase+`"]`, "solved without help")
+	v.finds(fmt.Sprintf("onward.href.includes(%q)", inProgress))
+}
+
 func visitWayToBoard(v visitor, _ *Site) {
 	v.finishes(syllabus.Path()[6])
 	v.visit(Index + "#lang=en")

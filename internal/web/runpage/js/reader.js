@@ -115,18 +115,22 @@ export function progressOf(lesson) {
 }
 
 /**
- * Adds to a lesson's progress. A right answer stays right, and an attack that was shown is no win.
+ * Adds to a lesson's progress, and makes it the lesson to continue. A right answer stays right.
  * @param {string | undefined} lesson none on a page that is no lesson of a site
- * @param {Partial<LessonProgress>} news
+ * @param {Partial<Pick<LessonProgress, "done" | "answers">>} news
  */
 export function recordProgress(lesson, news) {
   if (!lesson) return;
   const progress = progressOf(lesson);
   for (const [key, right] of Object.entries(news.answers ?? {})) progress.answers[key] ||= right;
   progress.done ||= !!news.done;
-  progress.broke ||= !!news.broke && !progress.shown;
   storeEntry("progress", lesson, progress);
   storeWord("recent", lesson);
+}
+
+/** @param {string | undefined} lesson whose lock the reader has broken; it does not count if the attack was shown */
+export function recordWin(lesson) {
+  if (lesson && !progressOf(lesson).shown) storeEntry("progress", lesson, { ...progressOf(lesson), broke: true });
 }
 
 /** @param {string | undefined} lesson whose attack a page has given away */

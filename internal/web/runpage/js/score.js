@@ -1,5 +1,5 @@
 // What counts for the reader: only the first answer to a question in a visit, and nothing that the page has given away.
-import { keepAnswers, progressOf, recordPastChoice, recordProgress } from "./reader.js";
+import { keepAnswers, progressOf, recordPastChoice, recordProgress, recordWin } from "./reader.js";
 import { data, runs } from "./runs.js";
 import { state } from "./state.js";
 
@@ -74,5 +74,5 @@ export function closeChoice() {
 
 /** @param {string} round whose attack the reader has guessed */
 export function scoreWin(round) {
-  if (counts(round)) recordProgress(data.lesson, { broke: true });
+  if (counts(round)) recordWin(data.lesson);
 }

@@ -3,7 +3,7 @@ import { boardOf, revealNextSteps } from "../../runpage/js/board.js";
 import { byId, fill } from "../../runpage/js/dom.js";
 import { newGame, Play } from "../../runpage/js/game.js";
 import { mayMove } from "../../runpage/js/motion.js";
-import { recordProgress, recordShown } from "../../runpage/js/reader.js";
+import { recordShown, recordWin } from "../../runpage/js/reader.js";
 
 const play = new Play(JSON.parse(byId("data").textContent), newGame(0, ""));
 
@@ -34,7 +34,7 @@ function press(key) {
   if (play.won) fixLink.href = `${fixLink.dataset.timeline}&moves=${play.game.win}`;
   const lesson = byId("game").dataset.id;
   if (play.game.aided) recordShown(lesson);
-  else if (play.won) recordProgress(lesson, { broke: true });
+  else if (play.won) recordWin(lesson);
   show();
 }
 
