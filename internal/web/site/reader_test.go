@@ -32,7 +32,7 @@ func TestReader_keepsState(t *testing.T) {
 		"missedGuess": visitMissedGuess, "calledSafe": visitCalledSafe, "finaleScore": visitFinaleScore,
 		"finaleWithoutMarks": visitFinaleWithoutMarks, "firstPatch": visitFirstPatch, "releasedGuess": visitReleasedGuess,
 		"frontHints": visitFrontHints, "wayToBoard": visitWayToBoard, "replay": visitReplay, "finaleLow": visitFinaleLow,
-		"frontWin": visitFrontWin,
+		"frontWin": visitFrontWin, "finaleStops": visitFinaleStops,
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := visitor{b.For(t), t, "file://" + filepath.ToSlash(dir) + "/"}

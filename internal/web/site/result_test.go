@@ -91,6 +91,20 @@ func visitFinaleScore(v visitor, _ *Site) {
 	v.sees("#score", "finale: 2 of 3 right 60 s pause") // the first row had no marks before
 }
 
+func visitFinaleStops(v visitor, _ *Site) {
+	v.visit("finale.html#lang=en")
+	for range 6 {
+		v.Click("#step")
+	}
+	for _, column := range []int{0, 4, 5, 6} {
+		v.Click(boxAt(column))
+	}
+	v.Click("#step")
+	v.sees(".answered .verdict", "You were right about: Redis, ZooKeeper, etcd, lock table. “Stops” counts neither way.")
+	v.enter(".translation")
+	v.sees(".answered .verdict", "判断正确的是：Redis、ZooKeeper、etcd、锁记录表。“停下”不计对错。")
+}
+
 func visitFinaleWithoutMarks(v visitor, _ *Site) {
 	v.visit("finale.html#lang=en")
 	v.endsFinale()

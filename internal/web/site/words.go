@@ -91,7 +91,6 @@ var words = map[string]i18n.Text{
 	"finaleTitle":   catalog.FinaleHeading,
 	"finaleAbout":   catalog.FinaleAbout,
 	"stops":         catalog.Stops,
-	"allRight":      catalog.AllRight,
 	"wrongAbout":    catalog.WrongAbout,
 	"closingTitle":  catalog.ClosingTitle,
 	"closingAnswer": catalog.ClosingAnswer,

@@ -36,8 +36,8 @@ func TestFinale_comparesMarksWithRuns(t *testing.T) {
 		"6":             "You were right about every lock.",
 		"1 6 1":         "You were right about every lock.",
 		"right x":       "wrong about: ZooKeeper, row lock",
-		"n n n 1 5":     "You were right about every lock.", // a holder that stops counts neither way
-		"n n n 1 5 6 7": "You were right about every lock.",
+		"n n n 1 5":     "You were right about: Redis, ZooKeeper, etcd, lock table.",
+		"n n n 1 5 6 7": "You were right about: Redis, ZooKeeper, etcd, lock table. “Stops” counts",
 	} {
 		a := atFinale(t)
 		screentest.Press(a, strings.Fields(keys)...)

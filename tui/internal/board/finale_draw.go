@@ -189,7 +189,7 @@ func (f *finale) sayVerdict(c *card.Card) {
 		wrong = append(wrong, f.grid.Columns[x].Title)
 	}
 	if len(wrong) == 0 {
-		c.Say(f.app.Text(catalog.AllRight), looks.Good)
+		c.Say(f.app.Text(f.grid.AllRight(f.grid.Rows[f.row])), looks.Good)
 		return
 	}
 	c.Say(missSign+" "+f.app.Text(catalog.WrongAbout)+f.app.Text(i18n.Join(i18n.New(", ", "、"), wrong...)), looks.Yours)

@@ -97,7 +97,7 @@ function showVerdict(row) {
   const marks = [...row.querySelectorAll("input")];
   const wrong = marks.filter(isWrong);
   const verdict = row.querySelector(".verdict");
-  const text = wrong.length ? `${grid.dataset.disagree}${lockNames(wrong)}` : `${grid.dataset.agree}`;
+  const text = wrong.length ? `${grid.dataset.disagree}${lockNames(wrong)}` : `${verdict?.getAttribute("data-agree")}`;
   verdict?.replaceChildren(marks.some((mark) => mark.checked) ? text : "");
   verdict?.classList.toggle("agrees", !wrong.length);
 }

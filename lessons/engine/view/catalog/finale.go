@@ -17,7 +17,6 @@ var (
 	ChoiceTitle = i18n.New("Your own choice", "你来选")
 	ChoiceAsk   = i18n.New("Think of a job of yours that needs a lock. Which of these would you take?",
 		"想一个你自己业务里需要加锁的场景。你会选哪一种？")
-	AllRight     = i18n.New("You were right about every lock.", "你的判断全对。")
 	WrongAbout   = i18n.New("You were wrong about: ", "判断有误的是：")
 	ReadLock     = i18n.New("The whole lock, in one file", "完整实现（单文件）")
 	ClosingTitle = i18n.New("Your answer, in one minute", "一分钟讲清六种锁")
@@ -29,6 +28,22 @@ var (
 	// FinaleScore takes the rows without a wrong mark, and all rows in which the learner has marked a lock.
 	FinaleScore = i18n.New("Your first answers in the finale: %v of %v right", "同场对比的首次作答：答对 %v 题，共答 %v 题")
 )
+
+// AllRight returns the plain text for marks that no result of a row contradicts. If a holder stops in that row,
+// it names the locks that counted.
+func (b Board) AllRight(row BoardRow) i18n.Text {
+	var counted []i18n.Text
+	for x, cell := range row.Cells {
+		if !cell.Stopped {
+			counted = append(counted, b.Columns[x].Title)
+		}
+	}
+	if len(counted) == len(row.Cells) {
+		return i18n.New("You were right about every lock.", "你的判断全对。")
+	}
+	return i18n.Sprintf("You were right about: %s. “Stops” counts neither way.", "判断正确的是：%s。“停下”不计对错。",
+		i18n.Join(i18n.New(", ", "、"), counted...))
+}
 
 // The predictions of a lesson's activities, as the learner's progress names them. js/score.js has the same names.
 const (
