@@ -3,6 +3,8 @@ package clientplan
 import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/listing"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 )
@@ -15,29 +17,68 @@ var (
 	staggered  = i18n.New("%s, %s apart", "%s，间隔 %s 开始")
 )
 
-// Steps lists the clients' steps for a slide, each on an indented line below its client's name.
-// Clients with the same steps share them.
-func Steps(sc *script.Scenario, variant string, params map[string]string, lang i18n.Lang) (lines []string) {
-	add := func(indent, text string) { lines = append(lines, indent+WithParams(text, params)) }
-	all := sc.Members(variant, params)
+// Run is a variant with the values of all its parameters.
+type Run struct {
+	Variant string
+	Params  map[string]string
+}
+
+// Steps lists the clients' steps for a slide, each on an indented line below its client's name. Clients with the
+// same steps share them. Signs mark what has changed since an earlier run, which may be the same one.
+// Each client is compared only with itself.
+func Steps(sc *script.Scenario, earlier, run Run, lang i18n.Lang) (lines []catalog.CodeLine) {
+	oldNames, oldParts := partsOf(sc, earlier, lang)
+	names, parts := partsOf(sc, run, lang)
+	for _, name := range listing.Changes(oldNames, names) {
+		before, after := oldParts[name.Text], parts[name.Text]
+		switch {
+		case name.Sign == "-":
+			lines = append(lines, listing.Changes(before.whole, nil)...)
+		case name.Sign == "+":
+			lines = append(lines, listing.Changes(nil, after.whole)...)
+		case before.short != nil && after.short != nil:
+			lines = append(lines, listing.Changes(before.short, after.short)...)
+		default:
+			lines = append(lines, listing.Changes(before.whole, after.whole)...)
+		}
+	}
+	return lines
+}
+
+// part has the lines of a client or a group, which begin with a heading.
+type part struct {
+	whole []string
+	short []string // only the steps that differ from the first client's; nil unless the two are alike
+}
+
+// partsOf returns the parts of a run by the name of their first client, and those names in order.
+func partsOf(sc *script.Scenario, run Run, lang i18n.Lang) (names []string, parts map[string]part) {
+	list := func(heading string, steps []script.Step) []string {
+		lines := []string{WithParams(heading, run.Params)}
+		for _, step := range steps {
+			lines = append(lines, "  "+WithParams(OneLine(step.String()), run.Params))
+		}
+		return lines
+	}
+	all := sc.Members(run.Variant, run.Params)
+	parts = map[string]part{}
 	for members := all; len(members) > 0; {
 		client := members[0].Client
 		n := slicex.Count(members, func(m script.Member) bool { return m.Client == client })
 		name := groupName(members[:n], lang)
-		heading, steps := name+":", client.Steps
+		p := part{whole: list(name+":", client.Steps)}
 		if other, alike := differingSteps(all[0].Client, client); alike {
-			heading, steps = likeFirst.Format(lang, name, all[0].Name), other
+			heading := likeFirst.Format(lang, name, all[0].Name)
 			if len(other) > 0 {
 				heading += butWith.In(lang)
 			}
+			p.short = list(heading, other)
 		}
-		add("", heading)
-		for _, step := range steps {
-			add("  ", OneLine(step.String()))
-		}
+		names = append(names, members[0].Name)
+		parts[members[0].Name] = p
 		members = members[n:]
 	}
-	return lines
+	return names, parts
 }
 
 // differingSteps returns the steps in which a client differs from the first one. alike is false unless these are

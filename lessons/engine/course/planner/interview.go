@@ -20,6 +20,14 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
+// The notices about an answer that the guide leaves blank. They take a file's name and the plan's line.
+var (
+	winUnexplained = i18n.New(`the guide cannot say why the win of %s works: say it in a ">" note below line %d`,
+		`面试官指南无法说明 %s 的复现步骤为什么有效：请在第 %d 行下面加一条以 ">" 开头的备注`)
+	runsUnexplained = i18n.New(`the guide cannot say why the two runs of %s end differently: say it in a ">" note below line %d`,
+		`面试官指南无法说明 %s 的两次运行为什么结果不同：请在第 %d 行下面加一条以 ">" 开头的备注`)
+)
+
 // Interview draws the numbers of a plan from [ParseInterview], and makes its runs. The same seed gives the same
 // numbers in both languages. The error of a wrong plan lists its mistakes, as that of [Parse] does.
 func (p *Plan) Interview(ctx context.Context, lang i18n.Lang, seed uint64) (*agenda.Interview, error) {
@@ -40,8 +48,10 @@ func (p *Plan) Interview(ctx context.Context, lang i18n.Lang, seed uint64) (*age
 			t.FollowUps = append(t.FollowUps, frozenHolderFollowUp)
 		}
 		if t.Puzzle != nil && t.Puzzle.Unexplained && len(it.notes) == 0 {
-			s.notice(fmt.Sprintf(`the guide cannot say why the win of %s works: say it in a ">" note below line %d`,
-				script.Printable(it.topic.name), it.line))
+			s.notice(winUnexplained.Format(lang, script.Printable(it.topic.name), it.line))
+		}
+		if t.Task != nil && t.Answer == "" && len(it.notes) == 0 {
+			s.notice(runsUnexplained.Format(lang, script.Printable(it.topic.name), it.line))
 		}
 		t.Start, t.Minutes = out.Minutes, it.minutes
 		t.Text, t.Notes = paragraphs(t.Text, list(it.points)), paragraphs(it.notes...)

@@ -40,11 +40,31 @@ mark asked after W2.SELECT
 ask asked value once at end: How many refunds are there in the end?
 `
 
+// recheck has a B that resembles A in only one variant.
+const recheck = `store redis postgres
+param ttl=10s pause=15s
+sql CREATE TABLE refunds (id INT)
+rule once <= 1: SELECT count(*) FROM refunds
+variant shipped
+variant recheck expect harmless-violation mutual-exclusion
+client A when variant=shipped:
+    acquire; n = SELECT count(*) FROM refunds; if n = 1 stop; work 2s; INSERT INTO refunds VALUES (7); release
+client A when variant=recheck:
+    acquire; work 2s; n = SELECT count(*) FROM refunds; if n = 1 stop; INSERT INTO refunds VALUES (7); release
+client B:
+    at 1s acquire; n = SELECT count(*) FROM refunds; if n = 1 stop; work 2s; INSERT INTO refunds VALUES (7); release
+fault pause A at 500ms for $pause
+mark asked at 1s on B
+ask asked value once at end: How many refunds go out?
+`
+
 var besideInterview = map[string]string{
-	"refund.scn": refund,
-	"late.scn":   lateWrite,
-	"fenced.scn": lateWrite + "variant plain\nvariant fenced fencing=on resource=fenced expect harmless-violation mutual-exclusion\n",
-	"same.scn":   strings.Replace(lateWrite, "value price at end", "B.acquire", 1),
+	"recheck.scn": recheck,
+	"strict.scn":  strings.Replace(recheck, "harmless-violation", "violation", 1),
+	"refund.scn":  refund,
+	"late.scn":    lateWrite,
+	"fenced.scn":  lateWrite + "variant plain\nvariant fenced fencing=on resource=fenced expect harmless-violation mutual-exclusion\n",
+	"same.scn":    strings.Replace(lateWrite, "value price at end", "B.acquire", 1),
 	"floor.scn": "param m=0 pause=1s\nresource stock=1 min=$m\nclient A: take stock; work $pause\nclient B: change stock=-2\n" +
 		"mark m at 0s\nask m violation[no-oversell].at: When?\n",
 	"bare.scn": strings.Replace(lateWrite, ": A freezes for $pause. What is the price?", "", 1),
@@ -250,12 +270,63 @@ func TestInterview_ownScript(t *testing.T) {
 	}
 }
 
+func TestInterview_ownRunsDifferInOneThing(t *testing.T) {
+	for seed := range uint64(8) {
+		runs := mustInterview(t, "5 min strict.scn pause=2s|5s|15s", i18n.English, seed).Topics[0].Task.Runs
+		otherPause := runs[0].Whole.Params["pause"] != runs[1].Whole.Params["pause"]
+		otherVariant := runs[0].Whole.Trace.Header().Variant != runs[1].Whole.Trace.Header().Variant
+		if otherPause == otherVariant {
+			t.Errorf("seed %d:\n%s", seed, runs[1].Story.En)
+		}
+	}
+}
+
+// wantOnlyAChanges checks a diff of the variants of [recheck], in which A's work moves and B stays the same.
+func wantOnlyAChanges(t *testing.T, diff string) {
+	t.Helper()
+	var changed []string
+	client := ""
+	for line := range strings.Lines(diff) {
+		if strings.HasPrefix(line[1:], " A") || strings.HasPrefix(line[1:], " B") {
+			client = line[2:3]
+		}
+		if line[0] == '+' || line[0] == '-' {
+			changed = append(changed, client)
+		}
+	}
+	if !slices.Equal(changed, []string{"A", "A"}) {
+		t.Errorf("the marked lines are those of %q:\n%s", changed, diff)
+	}
+}
+
+func TestOwnSteps_eachClientKeepsItsLines(t *testing.T) {
+	sc, err := script.Parse("recheck.scn", []byte(recheck))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
+		wantOnlyAChanges(t, stepsAsCode(sc, "shipped", "recheck", lang))
+		for seed := range uint64(4) { // for both orders of the runs
+			wantOnlyAChanges(t, mustInterview(t, "5 min recheck.scn", lang, seed).Topics[0].Task.Runs[1].Story.In(lang))
+		}
+	}
+}
+
+func TestInterview_ownTaskWithoutAnAnswer(t *testing.T) {
+	for lang, want := range map[i18n.Lang]string{i18n.English: "below line 2", i18n.Chinese: "第 2 行"} {
+		got := mustInterview(t, "1 min legend\n5 min late.scn pause=1s|7s", lang, 1).Notices
+		if len(got) != 1 || !strings.Contains(got[0], want) {
+			t.Errorf("the notices are %q, want one with %q", got, want)
+		}
+	}
+}
+
 func TestInterview_ownScriptIsShort(t *testing.T) {
-	in := mustInterview(t, "5 min late.scn pause=1s|7s", i18n.English, 1)
+	in := mustInterview(t, "5 min late.scn pause=1s|7s\n> A writes late.", i18n.English, 1)
 	if story := in.Topics[0].Task.Runs[1].Story.En; strings.Contains(story, "pause=") || len(in.Notices) > 0 {
 		t.Errorf("the script repeats its pause, or has the notices %q:\n%s", in.Notices, story)
 	}
-	if got := mustInterview(t, "5 min tall.scn pause=1s|7s", i18n.English, 1).Notices; len(got) != 1 {
+	if got := mustInterview(t, "5 min tall.scn pause=1s|7s\n> A writes late.", i18n.English, 1).Notices; len(got) != 1 {
 		t.Errorf("a tall script has the notices %q", got)
 	}
 }

@@ -18,7 +18,13 @@ var ruleHeading = i18n.New("rule %s, which must stay %s %s:", "规则 %s，必�
 // stepsAsCode returns Markdown with what happens in a variant, a step to a line. Signs mark what has changed
 // since an earlier variant, which may be the same one.
 func stepsAsCode(sc *script.Scenario, earlier, variant string, lang i18n.Lang) string {
-	steps := listing.Changes(stepLines(sc, earlier, lang), stepLines(sc, variant, lang))
+	before := clientplan.Run{Variant: earlier, Params: sc.ParamsOf(sc.Variant(earlier))}
+	after := clientplan.Run{Variant: variant, Params: sc.ParamsOf(sc.Variant(variant))}
+	steps := slices.Concat(
+		listing.Changes(linesAbove(sc, before), linesAbove(sc, after)),
+		clientplan.Steps(sc, before, after, lang),
+		listing.Changes(linesBelow(sc, before, lang), linesBelow(sc, after, lang)),
+	)
 	if len(steps) >= roomyLines && slices.ContainsFunc(steps, isChanged) {
 		steps = onlyChanges(steps)
 	}
@@ -52,32 +58,35 @@ func onlyChanges(lines []catalog.CodeLine) (kept []catalog.CodeLine) {
 
 func isChanged(l catalog.CodeLine) bool { return l.Sign != "" }
 
-// stepLines returns the file's parameters, the SQL that only some variants have, the steps of each client or group of
-// clients, the faults and the rules.
-func stepLines(sc *script.Scenario, variant string, lang i18n.Lang) (lines []string) {
-	params := sc.ParamsOf(sc.Variant(variant))
-	add := func(indent, text string) { lines = append(lines, indent+clientplan.WithParams(text, params)) }
+// linesAbove returns what precedes the clients' steps: the file's parameters, and the SQL that only some variants have.
+func linesAbove(sc *script.Scenario, run clientplan.Run) (lines []string) {
+	add := func(text string) { lines = append(lines, clientplan.WithParams(text, run.Params)) }
 	var settings []string
-	for _, set := range slices.Concat(sc.Params, sc.Variant(variant).Set) {
-		if text := set.Name.Text + "=" + params[set.Name.Text]; !slices.Contains(settings, text) {
+	for _, set := range slices.Concat(sc.Params, sc.Variant(run.Variant).Set) {
+		if text := set.Name.Text + "=" + run.Params[set.Name.Text]; !slices.Contains(settings, text) {
 			settings = append(settings, text)
 		}
 	}
 	if settings != nil {
-		add("", "param "+strings.Join(settings, " "))
+		add("param " + strings.Join(settings, " "))
 	}
 	for _, schema := range sc.Schema {
-		if slices.ContainsFunc(schema.When, func(w script.Word) bool { return w.Text == variant }) {
-			add("", clientplan.OneLine(schema.Statement.Text))
+		if slices.ContainsFunc(schema.When, func(w script.Word) bool { return w.Text == run.Variant }) {
+			add(clientplan.OneLine(schema.Statement.Text))
 		}
 	}
-	lines = append(lines, clientplan.Steps(sc, variant, params, lang)...)
-	for _, f := range sc.FaultsOf(variant) {
-		add("", "fault "+f.String())
+	return lines
+}
+
+// linesBelow returns what follows the clients' steps: the faults and the rules.
+func linesBelow(sc *script.Scenario, run clientplan.Run, lang i18n.Lang) (lines []string) {
+	add := func(text string) { lines = append(lines, clientplan.WithParams(text, run.Params)) }
+	for _, f := range sc.FaultsOf(run.Variant) {
+		add("fault " + f.String())
 	}
 	for _, r := range sc.Rules {
-		add("", ruleHeading.Format(lang, r.Name.Text, r.Op, r.Limit.Text))
-		add("  ", clientplan.OneLine(r.Query.Text))
+		add(ruleHeading.Format(lang, r.Name.Text, r.Op, r.Limit.Text))
+		add("  " + clientplan.OneLine(r.Query.Text))
 	}
 	return lines
 }

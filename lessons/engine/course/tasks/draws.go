@@ -2,6 +2,7 @@ package tasks
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"hash/fnv"
 	"maps"
@@ -87,18 +88,37 @@ func nearest(draws []draw, to draw) (best draw) {
 	return best
 }
 
-// pair draws one that breaks, and a harmless one with another answer that differs from it in as few values as
-// possible. It returns them in either order. Both kinds, and two answers, must be among the draws.
-func pair(draws []draw, lot *rand.Rand) [2]draw {
+// differences counts the offered values in which two draws differ. Another variant counts as one more.
+func differences(a, b draw) (n int) {
+	if a.Variant != b.Variant {
+		n++
+	}
+	for name, value := range a.Params {
+		if value != b.Params[name] {
+			n++
+		}
+	}
+	return n
+}
+
+// pair draws one that breaks, and a harmless one with another answer that differs from it only in its variant or
+// in one value. It returns them in either order. Whether it fails does not depend on the lot.
+func pair(draws []draw, lot *rand.Rand) ([2]draw, error) {
 	draws = slices.Clone(draws)
 	lot.Shuffle(len(draws), func(i, j int) { draws[i], draws[j] = draws[j], draws[i] })
-	partners := func(of draw) []draw {
-		return slicex.Filter(draws, func(d draw) bool { return !d.breaks && d.answer != of.answer })
+	for _, breaking := range slicex.Filter(draws, func(d draw) bool { return d.breaks }) {
+		partners := slicex.Filter(draws, func(d draw) bool {
+			return !d.breaks && d.answer != breaking.answer && differences(d, breaking) == 1
+		})
+		if len(partners) == 0 {
+			continue
+		}
+		harmless := nearest(partners, breaking)
+		if lot.IntN(2) == 0 {
+			return [2]draw{harmless, breaking}, nil
+		}
+		return [2]draw{breaking, harmless}, nil
 	}
-	breaking := slicex.Find(draws, func(d draw) bool { return d.breaks && len(partners(d)) > 0 })
-	harmless := nearest(partners(breaking), breaking)
-	if lot.IntN(2) == 0 {
-		return [2]draw{harmless, breaking}
-	}
-	return [2]draw{breaking, harmless}
+	return [2]draw{}, errors.New("a task needs a harmless run and one that breaks, with different answers and only one other " +
+		"difference, but this line has no such pair: use more variants or values")
 }

@@ -29,13 +29,16 @@ const (
 
 // Own makes a task of a user's scenario. The first "ask" line of each variant gives the question and the answer.
 // It runs every combination of the variants, which must exist, and the offered values, so that no seed hides a mistake.
-// It fails unless some of these runs break, and some do not.
+// It fails unless one of these runs breaks, and one that differs from it in one thing does not.
 func Own(ctx context.Context, sc *script.Scenario, variants []string, offers []Offer, lot *rand.Rand) (*catalog.Task, error) {
 	draws, err := ownDraws(ctx, sc, variants, offers)
 	if err != nil {
 		return nil, err
 	}
-	chosen := pair(draws, lot)
+	chosen, err := pair(draws, lot)
+	if err != nil {
+		return nil, err
+	}
 	var results [2]*runner.Result
 	for i, d := range chosen {
 		if results[i], err = runOwn(ctx, d); err != nil {

@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/clientplan"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/listing"
 	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -15,9 +16,11 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// scriptLines returns the clients' steps, and then the [faultLines].
-func scriptLines(d runner.Settings, lang i18n.Lang) []string {
-	return append(clientplan.Steps(d.Scenario, d.Variant, paramsOf(d), lang), faultLines(d)...)
+// scriptLines returns a run's steps and then its [faultLines], with signs on those that differ from another run's.
+func scriptLines(other, d runner.Settings, lang i18n.Lang) []catalog.CodeLine {
+	before := clientplan.Run{Variant: other.Variant, Params: paramsOf(other)}
+	after := clientplan.Run{Variant: d.Variant, Params: paramsOf(d)}
+	return append(clientplan.Steps(d.Scenario, before, after, lang), listing.Changes(faultLines(other), faultLines(d))...)
 }
 
 // showsInScript reports whether the script's lines tell the value of one of the file's own parameters.
@@ -28,7 +31,7 @@ func showsInScript(d runner.Settings, name, otherValue string) bool {
 	other := d
 	other.Params = paramsOf(d)
 	other.Params[name] = otherValue
-	return !slices.Equal(scriptLines(d, i18n.English), scriptLines(other, i18n.English))
+	return slices.ContainsFunc(scriptLines(other, d, i18n.English), func(l catalog.CodeLine) bool { return l.Sign != "" })
 }
 
 // faultLines returns the faults, and the SQL that only this variant has, as plain text.
@@ -47,16 +50,18 @@ func faultLines(d runner.Settings) (lines []string) {
 // ownStory lists a run's script and settings as a diff against the first of both runs.
 func ownStory(r *runner.Result, both [2]*runner.Result, lang i18n.Lang) string {
 	common, differing := shownParams(both)
-	linesOf := func(r *runner.Result) []string {
+	settingsOf := func(r *runner.Result) []string {
 		params := paramsOf(r.Settings)
-		lines := append(scriptLines(r.Settings, lang), assignments(params, common), assignments(params, differing))
+		lines := []string{assignments(params, common), assignments(params, differing)}
 		if until := r.Scenario.Until; until != nil {
 			lines = append(lines, "until "+clientplan.WithParams(until.Text, params))
 		}
 		return slices.DeleteFunc(lines, func(line string) bool { return line == "" })
 	}
+	lines := scriptLines(both[0].Settings, r.Settings, lang)
+	lines = append(lines, listing.Changes(settingsOf(both[0]), settingsOf(r))...)
 	var story strings.Builder
-	for _, line := range listing.Changes(linesOf(both[0]), linesOf(r)) {
+	for _, line := range lines {
 		fmt.Fprintf(&story, "%1s %s\n", line.Sign, line.Text)
 	}
 	return "```diff\n" + story.String() + "```"

@@ -85,7 +85,10 @@ func Draw(ctx context.Context, id string, seed uint64) (*catalog.Task, error) {
 		ID: id, Title: t.Title, Code: code, Intro: t.Intro, Clients: rules[id].clients,
 		Help: t.Help, Difference: t.Difference, FollowUps: t.FollowUps, Grades: t.Grades, Lesson: t.Lesson,
 	}
-	chosen := pair(draws, Lot(seed, id))
+	chosen, err := pair(draws, Lot(seed, id))
+	if err != nil {
+		return nil, err
+	}
 	for _, d := range chosen {
 		r, err := d.Run(ctx)
 		if err != nil {
