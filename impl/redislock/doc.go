@@ -77,8 +77,8 @@
 //
 // It also refuses a user who may not run the scripts, the commands of a release or, with
 // Config.Fencing, TIME. A shard of a cluster or a server of a [Redlock] that is down at first is
-// checked when it answers. If such a server fails the check, a Redlock goes on without it and
-// sends a lock.EventWarning.
+// checked when it answers; a silent one delays the first call by up to Config.RequestTimeout. If
+// such a server fails the check, a Redlock goes on without it and sends a lock.EventWarning.
 //
 // # The client
 //

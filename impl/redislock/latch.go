@@ -51,6 +51,7 @@ func (l *Latch) Set(ctx context.Context, key string, count int) (bool, error) {
 		return false, latchError("set", key, err)
 	}
 	set, err := l.conn.Run(ctx, s, lua.LatchSet, []string{key}, count, s.Millis()).Int()
+	engine.NoteAnswer(l.engine, err)
 	if set < 0 {
 		err = engine.ErrNotALock
 	}
@@ -71,6 +72,7 @@ func (l *Latch) CountDown(ctx context.Context, key string) (left int, err error)
 	} else if left, err = l.countDown(ctx, s); err != nil {
 		err = fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, err)
 	}
+	engine.NoteAnswer(l.engine, err)
 	if err == nil && left < 0 {
 		left, err = 0, ErrNoLatch
 	}

@@ -3,6 +3,8 @@ package redislock_test
 import (
 	"context"
 	"errors"
+	"net"
+	"syscall"
 	"testing"
 	"time"
 
@@ -107,6 +109,37 @@ func TestAWaitEndsWithItsContext(t *testing.T) {
 		}
 		eventually(t, "the subscription ends", func() bool { return s.subscribers(key) == 0 })
 	})
+}
+
+func TestLatch_waitThroughOutage(t *testing.T) {
+	refused := &net.OpError{Op: "dial", Net: "tcp", Err: syscall.ECONNREFUSED}
+	for name, after := range map[string]time.Duration{"already waiting": time.Minute, "begins in the outage": 0} {
+		t.Run(name, func(t *testing.T) {
+			inVirtualTime(t, func(t *testing.T, s *store) {
+				l, w := locker(s, redislock.NewLatch, redislock.Config{TTL: time.Hour, Poll: time.Second})
+				setLatch(t, l, 1)
+				begins := time.Now().Add(after)
+				ends := begins.Add(time.Minute)
+				w.fail(func(_ context.Context, _ string, send func() error) error {
+					if now := time.Now(); !now.Before(begins) && now.Before(ends) {
+						return refused
+					}
+					return send()
+				})
+				waited := make(chan error, 1)
+				go func() { waited <- l.Wait(t.Context(), key) }()
+				select {
+				case err := <-waited:
+					t.Fatalf("Wait = %v, although the latch is closed", err)
+				case <-time.After(time.Until(ends) + time.Minute):
+				}
+				countDown(t, l, 0)
+				if err := <-waited; err != nil {
+					t.Errorf("Wait = %v", err)
+				}
+			})
+		})
+	}
 }
 
 func TestACountWhoseAnswerIsLostCountsOnce(t *testing.T) {

@@ -17,7 +17,7 @@ const (
 type target interface {
 	// spec returns the Spec of the latest try.
 	spec() Spec
-	// try asks the server once.
+	// try asks the server once. It is never done with an error.
 	try(ctx context.Context) (done bool, err error)
 	// retryAfter returns when to try again if no message arrives; negative if unknown.
 	retryAfter(ctx context.Context) (time.Duration, error)
@@ -83,10 +83,11 @@ type condition struct {
 
 func (c condition) try(context.Context) (bool, error) {
 	done, err := c.met()
-	if err == nil {
-		c.keeper.Reached()
+	if err != nil {
+		return false, err
 	}
-	return done, err
+	c.keeper.Reached()
+	return done, nil
 }
 
 func (c condition) spec() Spec                                        { return c.s }

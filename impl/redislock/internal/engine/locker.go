@@ -82,6 +82,14 @@ func (l *Locker) noteConnected(rdb Client) {
 	}
 }
 
+// NoteAnswer records that l's server has answered a request that l did not send itself, unless err says
+// otherwise. It is not a method, because an antipattern exports the methods of Locker.
+func NoteAnswer(l *Locker, err error) {
+	if err == nil {
+		l.keeper.Reached()
+	}
+}
+
 // Acquire implements lock.Locker.
 func (l *Locker) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return l.acquire(ctx, key, opts, l.isOutage, (*acquisition).wait)
