@@ -53,8 +53,10 @@ func (x *Experiment) faultThreshold(ctx context.Context, f script.Fault) (*catal
 		return nil, err
 	}
 	var broken string // by the latest length that broke a rule
+	latest := base.Trace
 	breaks := func(d time.Duration) bool {
 		if r, err := x.plus(x.lasting(f, d)).Run(ctx); err == nil {
+			latest = r.Trace
 			if fresh := newViolations(base.Trace, r.Trace); len(fresh) > 0 {
 				broken = fresh[0].Invariant
 				return true
@@ -72,6 +74,10 @@ func (x *Experiment) faultThreshold(ctx context.Context, f script.Fault) (*catal
 	d, found := firstThatMatters(0, lengths, breaks)
 	if !found {
 		text := i18n.Sprintf("no %[2]v broke a further rule (tried up to %[1]v).", "最长试到 %v，%v都没有违反新的规则。", d, noun)
+		if !cutShort(base.Trace, latest).IsZero() { // only a part of that length has run
+			text = i18n.Sprintf("no %[2]v broke a further rule by %[1]v, when the run stops. A longer run may still break one.",
+				"运行到 %v 就停止了，在此之前%v都没有违反新的规则。运行更久仍可能违反。", time.Duration(latest.Header().End), noun)
+		}
 		return &catalog.Threshold{Text: withThisTiming(text)}, nil
 	}
 	text := i18n.Sprintf("it takes a %v of %v to break the rule %v.", "%v达到 %v 才会违反规则%v。", noun, d, rule(broken))

@@ -116,6 +116,17 @@ func TestThreshold_namesRuleAndTiming(t *testing.T) {
 	}
 }
 
+// The run stops before the lease ends, so it says nothing about a pause of 90 s.
+func TestThreshold_pauseOutlastsTheRun(t *testing.T) {
+	const file = "param ttl=30s renew=off\nuntil 16s\nclient A: acquire; work 10s; release\nclient B: at 1s acquire; release"
+	x := must(New(must(script.Parse("mine.scn", []byte(file))), "", catalog.Change{If: []string{"pause A at 5s for 90s"}}))
+	got := must(x.Threshold(t.Context())).Text
+	checkWords(t, got)
+	if en := got[i18n.English]; !strings.Contains(en, "by 16 s, when the run stops. A longer run may still break one.") {
+		t.Errorf("got %q, want the end of the run in place of the pause's length", en)
+	}
+}
+
 func TestTry_uncheckedOverlapGoesWrong(t *testing.T) {
 	sc := must(script.Parse("mine.scn", []byte("param ttl=5s renew=off\nclient C[2]: acquire; work 3s; release")))
 	got := try(t, must(New(sc, "", catalog.Change{Set: []string{"ttl=1s"}})))
