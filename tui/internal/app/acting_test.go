@@ -8,6 +8,8 @@ import (
 	"sync/atomic"
 	"testing"
 
+	tea "charm.land/bubbletea/v2"
+
 	"github.com/lockstep-sim/lockstep/internal/extras"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline/tracetest"
@@ -150,6 +152,7 @@ func TestWhatIf_typedLength(t *testing.T) {
 		{"down down down 250", "from redis for ◂ 250 ms ▸", "from 102ms to 352ms'"},
 		{"G up 390", "◂ 390 ms ▸ instead of", "=390ms"},
 		{"45x", `◂ ? ▸   bad duration "45x"`, ""},
+		{"-5", `◂ ? ▸   bad duration "-5"`, ""},
 		{"G up up 0", "at least 10ms", ""},
 		{"down 5", "crashes   this has no duration", ""},
 	} {
@@ -167,6 +170,19 @@ func TestWhatIf_typedLength(t *testing.T) {
 			screentest.WantSeen(t, a, c.runs)
 		})
 	}
+}
+
+func TestWhatIf_pastedLength(t *testing.T) {
+	lib, id := orders(t)
+	a, _ := open(t, lib, tui.Options{Lesson: id, Variant: "compare-and-delete", At: "102ms"})
+	screentest.Resize(a, 80, 24)
+	screentest.Press(a, "w")
+	a.Update(tea.PasteMsg{Content: "q5"}) // as a key, q would close the menu
+	screentest.WantSeen(t, a, "pauses for ◂ 300 ms ▸")
+	a.Update(tea.PasteMsg{Content: "45s\n"})
+	screentest.WantSeen(t, a, "pauses for ◂ 45 s ▸")
+	screentest.Press(a, "enter", "y")
+	screentest.WantSeen(t, a, "for 45s'")
 }
 
 func TestWhatIf_typedLengthInNextSession(t *testing.T) {

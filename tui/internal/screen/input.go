@@ -12,12 +12,15 @@ import (
 
 var pastedBreaks = strings.NewReplacer("\r\n", " ", "\r", " ", "\n", " ", "\t", " ")
 
-// paste types text into the active prompt. Pasted text never runs a key's action.
+// paste types text into the active prompt, or into one that its first character opens.
+// Pasted text never runs the action of any other key.
 func (a *App) paste(text string) {
-	if a.editing() == nil {
-		return
-	}
 	for _, r := range pastedBreaks.Replace(strings.Trim(ansi.Strip(text), "\r\n")) {
+		if a.editing() == nil {
+			if k := a.lookUp(string(r)); k == nil || !k.BeginsText {
+				return
+			}
+		}
 		a.key(tea.KeyPressMsg{Code: tea.KeyExtended, Text: string(r)})
 		a.refit()
 	}

@@ -20,6 +20,8 @@ type Key struct {
 	Hints []Hint
 	// Always makes a control key work in a prompt and in a terminal that is too small.
 	Always bool
+	// BeginsText means that the key opens a prompt with itself as the first character.
+	BeginsText bool
 }
 
 // Hint advertises an available key in the footer.

@@ -124,8 +124,8 @@ func (x *Dialogs) menuKeys(m *menu) []screen.Key {
 // lengthKeys returns the keys that begin a typed length.
 func (x *Dialogs) lengthKeys(m *menu) []screen.Key {
 	var keys []screen.Key
-	for key := range strings.SplitSeq("0123456789.", "") {
-		keys = append(keys, screen.Key{Names: []string{key}, Do: func() {
+	for key := range strings.SplitSeq("0123456789.-", "") { // a minus sign is refused, and must not change the speed
+		keys = append(keys, screen.Key{Names: []string{key}, BeginsText: true, Do: func() {
 			*m.length = screen.Prompt{Active: true, Label: x.app.Text(textLength)}
 			m.length.SetValue(key)
 		}})
