@@ -114,6 +114,7 @@ func guessByTyping(r reader) {
 	for _, c := range []struct{ lesson, keys, want string }{
 		{lockDelay, "24", "24 s"},
 		{lockDelay, "27", "28 s"},
+		{lockDelay, "32s24s", "24 s"},
 		{lockDelay, "64", "64 s"},
 		{lockDelay, "99" + kb.Enter + "32", "32 s"},
 		{lockDelay, "1" + kb.ArrowRight + "20", "20 s"},
@@ -133,6 +134,8 @@ func guessBeyondTheDial(r reader) {
 		{"redis/15-long-pause", "22", "You typed 22, but the guesses go from 5.1 s to 19.1 s."},
 		{"redis/15-long-pause", "48", "You typed 48,"},
 		{"redis/15-long-pause", "2", "You typed 2,"},
+		{"redis/15-long-pause", "12000ms", "You typed 12000ms,"},
+		{"redis/15-long-pause", "12ms", "You typed 12ms,"},
 		{herd, "136", "from 8 to 64"},
 		{"choose/01-holder-crash", "29", "You typed 9, but the guesses go from 2 to"},
 	} {

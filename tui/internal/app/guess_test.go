@@ -75,6 +75,8 @@ func TestGuess_numberBeyondTheDial(t *testing.T) {
 		{"redis/15-long-pause", "22", "You typed 22, but the guesses go from 5.1 s to 19.1 s."},
 		{"redis/15-long-pause", "48", "You typed 48,"},
 		{"redis/15-long-pause", "2", "You typed 2,"},
+		{"redis/15-long-pause", "12000ms", "You typed 12000ms,"},
+		{"redis/15-long-pause", "12ms", "You typed 12ms,"},
 		{"database/06-deadlock-order", "6", "from 5 ms to 0 ms"}, // the example
 		{"zookeeper/02-herd", "136", "from 8 to 64"},
 		{"choose/01-holder-crash", "29", "You typed 9, but the guesses go from 2 to"},
@@ -89,6 +91,16 @@ func TestGuess_numberBeyondTheDial(t *testing.T) {
 				t.Errorf("the number counts as a guess: %+v", got)
 			}
 		})
+	}
+}
+
+func TestGuess_typedUnit(t *testing.T) {
+	bare, withUnit := newcomer(t), newcomer(t)
+	screentest.Press(atPhase(bare, "redis/15-long-pause", catalog.AttackPhase), "12")
+	screentest.Press(atPhase(withUnit, "redis/15-long-pause", catalog.AttackPhase), "7s12s")
+	screentest.WantSeen(t, withUnit, "◂ 12.1 s ▸")
+	if got, want := screentest.Seen(withUnit), screentest.Seen(bare); got != want {
+		t.Errorf("after 12s the screen is\n%s\nwant that after 12:\n%s", got, want)
 	}
 }
 

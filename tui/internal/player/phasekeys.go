@@ -95,7 +95,7 @@ func (p *Player) staticScreenKeys() (keys []screen.Key) {
 // typingKeys returns the keys that type a guess onto a dial, and take it back.
 func (p *Player) typingKeys(dial *route.Screen) []screen.Key {
 	keys := []screen.Key{{Names: []string{"backspace"}, Do: func() { p.mover.TurnDial(0) }}}
-	for key := range strings.SplitSeq("0123456789.", "") {
+	for key := range strings.SplitSeq(p.duel.GuessKeys(dial), "") {
 		keys = append(keys, screen.Key{Names: []string{key}, Do: func() {
 			p.duel.TypeGuess(dial, key)
 			p.app.Notice = p.duel.Refusal(dial).In(p.app.Lang)

@@ -41,15 +41,19 @@ export function typeGuess(key) {
     typedNumber = "";
     return true;
   }
-  if (!/^[\d.]$/.test(key)) return false;
   const { places } = dialAt(state.screen).round;
+  const labels = guess.values.map((label, i) => (places ? `${i + 1}` : say(label)));
+  const before = places || typedNumber.endsWith("s") ? "" : typedNumber;
+  if (!(before && labels[1].endsWith("s") ? /^[\d.ms]$/ : /^[\d.]$/).test(key)) return false;
   const numberOf = (/** @type {string} */ text) => Number.parseFloat(text) || 0;
-  const values = guess.values.map((label, i) => (places ? i + 1 : numberOf(say(label))));
-  const text = places ? key : typedNumber + key;
+  const values = labels.map(numberOf);
+  const text = before + key;
+  const unit = text.replace(/^[\d.]*/, "");
   const number = numberOf(text);
   const distances = values.map((value) => Math.abs(value - number));
   const beyond = number < Math.min(...values) || number > Math.max(...values);
-  turn(beyond ? 0 : distances.indexOf(Math.min(...distances)), text);
+  const index = distances.indexOf(Math.min(...distances));
+  turn(beyond || (unit && !labels[index].endsWith(` ${unit}`)) ? 0 : index, text);
   return true;
 }
 

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
@@ -157,20 +158,34 @@ func guessed(value, truth i18n.Text) i18n.Text {
 	return i18n.Sprintf("You said %s; %s.", "你猜的是 %s，%s。", value, truth)
 }
 
-// TypeGuess adds a digit or a point to the number that the learner is typing; a named place takes only one digit.
-// It returns the new number, and the index of the nearest guess, whatever its unit. The index is 0 if the number is
-// beyond the dial, or nearest to the example. The page has the same rule in js/guess.js.
+// GuessKeys returns the characters that [Round.TypeGuess] takes after the typed text. On a dial of durations they
+// include the letters of a unit, which are otherwise keys that open the code or give the answer away.
+func (r *Round) GuessKeys(typed string) string {
+	if typed == "" || strings.HasSuffix(typed, "s") || !strings.HasSuffix(r.typedValues()[1], "s") {
+		return numberKeys
+	}
+	return numberKeys + "ms"
+}
+
+const numberKeys = "0123456789."
+
+// TypeGuess adds one of the [Round.GuessKeys] to the number that the learner is typing; a named place takes only
+// one digit. It returns the new number, and the index of the nearest guess. The index is 0 if the number is beyond
+// the dial, is nearest to the example, or has another unit than that guess. The page has the same rule in js/guess.js.
 func (r *Round) TypeGuess(typed, key string) (number string, index int) {
 	number = typed + key
-	if r.Places {
+	if r.Places || strings.HasSuffix(typed, "s") {
 		number = key
 	}
-	n, values := leadingNumber(number), slicex.Map(r.typedValues(), leadingNumber)
-	if n < slices.Min(values) || n > slices.Max(values) {
+	unit := strings.TrimLeft(number, numberKeys)
+	labels := r.typedValues()
+	n, values := leadingNumber(strings.TrimSuffix(number, unit)), slicex.Map(labels, leadingNumber)
+	distances := slicex.Map(values, func(v float64) float64 { return math.Abs(v - n) })
+	index = slices.Index(distances, slices.Min(distances))
+	if n < slices.Min(values) || n > slices.Max(values) || unit != "" && !strings.HasSuffix(labels[index], " "+unit) {
 		return number, 0
 	}
-	distances := slicex.Map(values, func(v float64) float64 { return math.Abs(v - n) })
-	return number, slices.Index(distances, slices.Min(distances))
+	return number, index
 }
 
 // RefuseGuess says that a typed number is not a guess, and which numbers are.

@@ -22,7 +22,12 @@ func (d *State) Knob(dial *route.Screen) int {
 // HasGuess reports whether a screen is a dial with a guess that the user has yet to commit to.
 func (d *State) HasGuess(s *route.Screen) bool { return d.Guessing(s) && d.guesses[s.Round] > 0 }
 
-// TypeGuess takes a digit or a point, and moves the guess to the typed value; see [catalog.Round.TypeGuess].
+// GuessKeys returns the characters that continue the typed guess.
+func (d *State) GuessKeys(dial *route.Screen) string {
+	return d.duel().Rounds[dial.Round].GuessKeys(d.typed)
+}
+
+// TypeGuess takes one of the [State.GuessKeys], and moves the guess to the typed value; see [catalog.Round.TypeGuess].
 func (d *State) TypeGuess(dial *route.Screen, key string) {
 	d.typed, d.guesses[dial.Round] = d.duel().Rounds[dial.Round].TypeGuess(d.typed, key)
 }
