@@ -6,48 +6,16 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/schedule"
-	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // PuzzleLines reports each variant's win, or that it has none, and where the puzzle has run.
 // A win is no failure, unless [Fallen] names it.
 func PuzzleLines(sc *script.Scenario, s *schedule.Solution) (lines []string) {
-	holds := false
-	for i, v := range s.Variants {
-		moves := strings.Join(strings.Split(v.Win, ""), " ")
-		switch {
-		case v.Win == "":
-			line := "puzzle: no order of these moves breaks " + v.Variant
-			if deadlock := s.Boards[i].Deadlock; !deadlock.IsZero() {
-				line += ", but " + deadlock.En
-			}
-			lines, holds = append(lines, line), true
-		case v.BreaksAsWritten:
-			lines = append(lines, fmt.Sprintf("puzzle: %s falls to %s", v.Variant, moves))
-		default:
-			lines = append(lines, fmt.Sprintf("puzzle: %s holds in its own run, but falls to %s", v.Variant, moves))
-		}
+	for _, v := range s.Variants {
+		lines = append(lines, v.VerdictLines()...)
 	}
-	keys := make([]string, len(s.Moves))
-	for i, m := range s.Moves {
-		keys[i] = m.Key + ": " + m.Label.En
-	}
-	legend := "moves: " + strings.Join(keys, ", ")
-	if s.Clients != puzzle.Clients {
-		legend += fmt.Sprintf("; A is %s, and B is %s", s.Clients[0], s.Clients[1])
-	}
-	lines = append(lines, legend)
-	if !s.Server.IsZero() {
-		lines = append(lines, s.Server.En)
-	}
-	if s.NotOnServer != nil {
-		lines = append(lines, "notice: "+s.NotOnServer.Error())
-	}
-	if holds {
-		lines = append(lines, "not tried: "+schedule.NotTried(sc).En+". lockstep break tries more faults")
-	}
-	return lines
+	return append(lines, s.ScopeLines(sc)...)
 }
 
 // Fallen returns, for each variant on the file's "puzzle holds" line that has a win, lines that show that win.

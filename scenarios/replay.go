@@ -66,7 +66,8 @@ func (f Failure) Command(name string) string {
 // Replay runs every variant and compares it with its expectations and recorded trace, if
 // any. It fails if a variant has no verdict, or if the scenario cannot be run: it is
 // invalid, never reaches a fault, or hits a limit. It also fails if a variant breaks no invariant
-// on a real server whose clock it depends on, because that clock stands still.
+// on a real server whose clock it depends on, because that clock stands still, or if it passes only with one of
+// the two ways in which MySQL's drivers count rows.
 func Replay(ctx context.Context, sc *script.Scenario) (*Report, error) {
 	if err := sc.CheckExpectations(); err != nil {
 		return nil, err
@@ -79,6 +80,9 @@ func Replay(ctx context.Context, sc *script.Scenario) (*Report, error) {
 	for _, res := range results {
 		if err := unconfirmed(res); err != nil {
 			return nil, fmt.Errorf("%s: %w", script.Printable(sc.File), err)
+		}
+		if err := checkMatchedRows(ctx, res); err != nil {
+			return nil, err
 		}
 		start := len(r.Failures)
 		r.Failures = append(r.Failures, unmet(res)...)
@@ -97,6 +101,29 @@ func unconfirmed(res *runner.Result) error {
 	notices := res.Notices()
 	if i := slices.IndexFunc(notices, runner.NeedsRealTime); i >= 0 {
 		return fmt.Errorf("cannot confirm no-violation for variant %s: %v. %s", res.Variant, notices[i], schedule.FixedTimes)
+	}
+	return nil
+}
+
+// checkMatchedRows returns an error if a run that is called safe breaks a further invariant with matched rows.
+func checkMatchedRows(ctx context.Context, res *runner.Result) error {
+	v := res.Scenario.Variant(res.Variant)
+	if v.Verdict == script.GoesWrong || !res.OK() {
+		return nil
+	}
+	matched, needed := res.Settings.WithMatchedRows()
+	if !needed {
+		return nil
+	}
+	other, err := matched.Run(ctx)
+	if err != nil {
+		return err
+	}
+	for _, violation := range other.Trace.Violations() {
+		if !slices.Contains(res.Trace.Broken(), violation.Invariant) {
+			why := runner.NeedsChangedRows(res.Variant, other.Trace, violation.Step)
+			return script.Errors{{File: res.Scenario.File, Pos: v.Name.Pos, Msg: why}}
+		}
 	}
 	return nil
 }

@@ -35,7 +35,7 @@ func (NegativeResult) Unwrap() error   { return ErrDiffers }
 
 // Complain prints an error on one line, in the reader's language if it has one.
 // A file with several mistakes gets a line for each.
-// A driver's last output follows its error, and so does the scenario that a puzzle's refusal ends with.
+// A driver's last output follows its error, and so does the scenario or the order that a refusal ends with.
 func (a *App) Complain(err error) {
 	mistakes, _ := errors.AsType[script.Errors](err)
 	if len(mistakes) > 1 {

@@ -12,8 +12,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-var textSolving = i18n.New("Searching the puzzle: %s, %s of at most %s positions. Ctrl-C stops.",
-	"正在搜索谜题：%s，已搜索 %s 个局面，上限 %s 个。按 Ctrl-C 停止。")
+var textSolving = i18n.New("Searching the puzzle: %s, %s positions so far. Ctrl-C stops.",
+	"正在搜索谜题：%s，已搜索 %s 个局面。按 Ctrl-C 停止。")
 
 // solvingLogGap is the time between two lines of a puzzle's progress where no line can be redrawn.
 const solvingLogGap = 5 * time.Second
@@ -22,7 +22,7 @@ const solvingLogGap = 5 * time.Second
 func (a *App) solver() schedule.Solver {
 	last := time.Now()
 	progress := func(variant string, positions int) {
-		text := textSolving.Format(a.Lang, variant, i18n.Count(positions), i18n.Count(schedule.MaxPositions))
+		text := textSolving.Format(a.Lang, variant, i18n.Count(positions))
 		a.Progress(text)
 		if !CanRedraw(a.ErrOut) && time.Since(last) >= solvingLogGap {
 			fmt.Fprintln(a.ErrOut, "lockstep:", text)
@@ -34,12 +34,14 @@ func (a *App) solver() schedule.Solver {
 
 // judgePuzzle searches a file's puzzle, and prepares it as the player and the pages do. If they would refuse it although
 // [scenarios.Verify] gets its verdicts, such as when only a variant with a win is too large, it returns those verdicts
-// and a notice.
-func (a *App) judgePuzzle(ctx context.Context, sc *script.Scenario) (_ *schedule.Solution, notices []string, _ error) {
+// and a notice. For judged, see [schedule.Solver.Judged].
+func (a *App) judgePuzzle(
+	ctx context.Context, sc *script.Scenario, judged func(schedule.SolvedVariant),
+) (_ *schedule.Solution, notices []string, _ error) {
 	defer a.Progress("")
 	solver, lib := a.solver(), library.New(sc)
-	lib.PuzzleCache = solver.Cache
-	solution, refused := lib.Solve(ctx, solver.Progress)
+	lib.PuzzleCache, solver.Judged = solver.Cache, judged
+	solution, refused := lib.Solve(ctx, solver)
 	if !schedule.OtherSearchMayPass(ctx, refused) {
 		return solution, nil, refused
 	}

@@ -100,7 +100,7 @@ func (a *App) prepare(ctx context.Context, s *Subject, m *MomentFlags) error {
 		return nil
 	}
 	defer a.Progress("")
-	solution, err := s.Lib.Solve(ctx, a.solver().Progress)
+	solution, err := s.Lib.Solve(ctx, a.solver())
 	if solution != nil && solution.NotOnServer != nil {
 		a.Notice(solution.NotOnServer.Error())
 	}

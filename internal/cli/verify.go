@@ -32,9 +32,9 @@ Without a PATH, verify replays the built-in lessons{{ and incidents. "incidents"
 names only the latter; without --database, it skips the one that needs a server}}.
 For a folder, it replays every .scn file below it, except those with kind=own.
 If it skips every file, the exit status is 2.
-For a file with puzzle lines, it also reports each variant's shortest win. A win
-is a failure only in a variant on the file's "puzzle holds" line. A file that
-cannot be a fair puzzle is invalid.
+For a file with puzzle lines, it first prints each variant's shortest win with
+its cause. A win is a failure only in a variant on the file's "puzzle holds"
+line. A file that cannot be a fair puzzle is invalid.
 
 --update records new traces and formats the files, but skips any file with a
 failing expectation.`
@@ -176,7 +176,7 @@ func (v *verification) verify(ctx context.Context, name string, named bool) erro
 	}
 	lines := v.details(report, name)
 	if sc.IsPuzzle() && scenarios.IsFile(name) && report.OK() {
-		solution, notices, err := v.judgePuzzle(ctx, report.Scenario)
+		solution, notices, err := v.searchPuzzle(ctx, name, report.Scenario)
 		if err != nil {
 			return v.unusable(ctx, name, err)
 		}
@@ -185,7 +185,7 @@ func (v *verification) verify(ctx context.Context, name string, named bool) erro
 			v.failed++
 			v.failedVariants += len(fallen)
 		}
-		lines = slices.Concat(lines, scenarios.PuzzleLines(sc, solution), notices)
+		lines = append(lines, notices...)
 	}
 	return v.report(word, name, lines...)
 }
@@ -239,14 +239,28 @@ func (v *verification) unusable(ctx context.Context, name string, err error) err
 		return err
 	}
 	v.invalid++
-	v.Complain(err)
+	reasons := []error{err}
+	if joined, ok := err.(interface{ Unwrap() []error }); ok { // one for each variant that a puzzle refuses
+		reasons = joined.Unwrap()
+	}
+	for _, reason := range reasons {
+		v.Complain(reason)
+	}
 	return v.report("INVALID", name)
 }
 
 // report prints a scenario's result, with its details indented below.
 func (v *verification) report(word, name string, details ...string) error {
-	lines := append([]string{script.Printable(name)}, details...)
-	return v.Printf("%-8s %s\n", word, strings.Join(lines, "\n         "))
+	return cmp.Or(v.Printf("%-8s %s\n", word, script.Printable(name)), v.printDetails(details))
+}
+
+func (v *verification) printDetails(lines []string) error {
+	for _, line := range lines {
+		if err := v.Printf("%-8s %s\n", "", line); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (v *verification) finish() error {

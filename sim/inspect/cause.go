@@ -19,6 +19,8 @@ type Cause struct {
 	Unlocked bool // the client of Stale has taken no lock before it writes
 
 	Stale *StaleRead // of the client that breaks the rule
+	// Overlap is nil unless writes outside a transaction commit as steps of their own.
+	Overlap *Overlap
 
 	// Without a stale read, at most one of these says more about the write that breaks the rule.
 	Halfway bool // no other client has written, and the same client's next write changes the rule's value again
@@ -37,8 +39,10 @@ type Misuse struct {
 // CauseOf returns the cause of the violation at a step.
 func CauseOf(t *trace.Trace, step int) (c Cause) {
 	broken := t.Event(step)
+	c.Overlap = overlapBefore(t, step)
 	if broken.Outcome == trace.OutcomeDeadlock {
-		return Cause{Deadlock: deadlockOf(t, broken)}
+		c.Deadlock = deadlockOf(t, broken)
+		return c
 	}
 	if isAboutData(broken) {
 		c.Stale = staleReadBefore(t, broken)

@@ -7,7 +7,7 @@ import (
 )
 
 // Director watches one run from the inside, and can hold its clients back. A directed run is not judged, so its
-// [Result] has only a trace.
+// [Result] has only the fields Trace and SQL.
 type Director interface {
 	// Begin is called before the run's first step.
 	Begin(Stage)

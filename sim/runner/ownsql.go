@@ -26,7 +26,10 @@ func (p *plan) ownSQL() (*testbed.OwnSQL, error) {
 	if store == "" {
 		return nil, nil
 	}
-	own := &testbed.OwnSQL{Store: store}
+	delaysCommit := func(f *fault) bool {
+		return f.Kind.Text == "sleep" && f.Place != nil && f.Place.Command.Text == simsql.AutocommitCommand
+	}
+	own := &testbed.OwnSQL{Store: store, Splits: p.settings.SplitWrites || slices.ContainsFunc(p.faults, delaysCommit)}
 	for _, line := range p.sc.SchemaOf(p.variant.Name.Text) {
 		own.Schema = append(own.Schema, p.statement(line.Statement))
 	}
@@ -95,12 +98,6 @@ func (r *Result) MayNotRepeat() bool { return len(caveats(r.Trace, "may-not-repe
 // clock, or sets one of its own timers. Neither follows virtual time, so such a run proves no safety.
 func NeedsRealTime(notice trace.Fact) bool {
 	return notice.ID() == "may-not-repeat" && slices.Contains([]string{"unsure-clock", "unsure-real-time"}, notice.Args()[0].ID())
-}
-
-// HidesRace reports whether one of [Result.Notices] says that a statement has read and written in a transaction of its
-// own, which no other client could interrupt. Only the runs of a puzzle on a real server say so.
-func HidesRace(notice trace.Fact) bool {
-	return notice.ID() == "may-not-repeat" && notice.Args()[0].ID() == "unsure-autocommit"
 }
 
 // caveats returns the facts of a run's events that have one of the ids.

@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqlstore"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -36,6 +37,8 @@ type Result struct {
 	// Answers holds the run's answer to each "ask" line by its mark, in the words of the
 	// language. It lacks those whose step or instant a changed run does not reach.
 	Answers map[string]string
+	// SQL has what the trace does not say about the scenario's own statements.
+	SQL sqlstore.Seen
 }
 
 // OK reports whether everything was as expected.
@@ -59,7 +62,7 @@ func (x *execution) result(ctx context.Context) (*Result, error) {
 		return nil, errs
 	}
 	if x.settings.Director != nil {
-		return &Result{Trace: t}, nil
+		return &Result{Trace: t, SQL: x.stage.SeenInSQL()}, nil
 	}
 	missed := slices.Concat(x.unreached(t), x.lateFaults(t))
 	var stray script.Errors
@@ -72,7 +75,7 @@ func (x *execution) result(ctx context.Context) (*Result, error) {
 	return &Result{
 		Scenario: x.sc, Variant: x.variant.Name.Text, Trace: t,
 		Expects: x.judge(t), Measures: x.measure(t), Changed: x.changed, StrayMarks: stray,
-		Missed: missed, Settings: x.settings, Answers: x.answers(t),
+		Missed: missed, Settings: x.settings, Answers: x.answers(t), SQL: x.stage.SeenInSQL(),
 	}, nil
 }
 

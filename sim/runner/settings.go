@@ -38,6 +38,9 @@ type Settings struct {
 	NoSource bool
 	// Lock is your own *ownlock.Lock. Variants with kind=own need it, and others ignore it.
 	Lock ownlock.Ref
+	// SplitWrites makes each write outside a transaction commit with a request of its own, AUTOCOMMIT. A "sleep" before
+	// that request has the same effect, so a file needs no other line for it.
+	SplitWrites bool
 	// Director is nil, except for a run of a puzzle. It serves only one run.
 	Director Director
 }

@@ -9,6 +9,7 @@ package schedule
 import (
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -35,6 +36,7 @@ type Board struct {
 	clients [2][]script.Step // as written
 	others  []script.Client  // that no move controls
 	extra   string           // the keys among [puzzle.WaitAlmost] and [puzzle.FreezeWork] that it offers
+	split   bool             // see [Board.splitting]
 	mutex   bool             // the lock sends no requests, and taking it is a step all the same
 	tape    *realdb.Tape     // of the real database on which it runs; nil for the built-in one
 	byTime  bool             // no step breaks the rule, but the passing of time
@@ -190,6 +192,23 @@ func (b *Board) isHeldByConnection() bool {
 func (b *Board) with(extra string) *Board {
 	c := *b
 	c.extra = extra
+	return &c
+}
+
+// splitting returns a copy of the board on which each write outside a transaction commits as a move of its own.
+func (b *Board) splitting() *Board {
+	c := *b
+	c.split = true
+	return &c
+}
+
+// withParam returns a copy of a user's board with another value for a parameter.
+func (b *Board) withParam(name, value string) *Board {
+	c := *b
+	c.params = maps.Clone(b.params)
+	c.params[name] = value
+	others := slicex.Filter(b.head.Params, func(set script.Setting) bool { return set.Name.Text != name })
+	c.head.Params = append(others, script.Setting{Name: asWord(name), Value: script.Value{Text: value}})
 	return &c
 }
 

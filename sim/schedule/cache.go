@@ -49,7 +49,10 @@ func (s solving) cached(boards []*Board) (graphs, bool) {
 	file, key := s.entryOf()
 	data, err := os.ReadFile(file)
 	var entry cacheEntry
-	if err != nil || json.Unmarshal(data, &entry) != nil || entry.Key != key || len(entry.Graphs) != len(boards) {
+	if err != nil || json.Unmarshal(data, &entry) != nil || entry.Key != key {
+		return graphs{}, false
+	}
+	if n := len(boards); len(entry.Graphs) != n || len(entry.Split) != n || len(entry.Remarks) != n {
 		return graphs{}, false
 	}
 	for i, g := range entry.Graphs {

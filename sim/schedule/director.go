@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqlstore"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -35,6 +36,7 @@ type record struct {
 	doing    []doing               // for each event of A or B; zero for the others
 	requests map[*trace.Op]request // those of the scripts, as opposed to those of watchdogs
 	sql      string                // the state of the scenario's own database at the end
+	seen     sqlstore.Seen
 }
 
 // request is a request of a client's script, with what the client was doing before it.

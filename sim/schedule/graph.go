@@ -45,7 +45,7 @@ func (s *search) views() (*views, error) {
 	follow(view{}, edge{0, s.nodes[0].edits})
 	for i := 0; i < len(v.values); i++ {
 		if len(v.values) > maxBoards {
-			return nil, errTooLarge
+			return nil, s.tooLarge()
 		}
 		from, next := v.values[i], make([]int, len(s.moves))
 		for m, e := range s.next[from.Node] {

@@ -40,6 +40,9 @@ func (p *position) hidden(w *trace.World) string {
 		if !p.hasFinished(w, i) {
 			parts = append(parts, string(h.told[i]), string(h.step[i]))
 		}
+		if p.commits(i) { // no variable has the write's answer yet
+			parts = append(parts, h.answer[i])
+		}
 	}
 	if p.board.waits {
 		parts = append(parts, p.timerState())
@@ -64,6 +67,7 @@ func (b *Board) remembersGrants() bool {
 type history struct {
 	told     [2][]byte // in the steps that have ended
 	step     [2][]byte // in the current one
+	answer   [2]string // to the latest request of its script
 	failures [2]int    // the renewals since the last that has succeeded
 	lost     [2]bool   // its last lease has ended by itself
 	grants   []string  // and requests for them, in order
@@ -87,6 +91,9 @@ func (h *history) add(p *position, e *trace.Event, d doing) {
 	i := clientIndex(e.Actor)
 	if i < 0 {
 		return
+	}
+	if scripted && e.Kind == trace.KindReceive {
+		h.answer[i] = e.Reply
 	}
 	switch renews := e.Op != nil && e.Op.Purpose == trace.PurposeRenew; {
 	case e.Kind == trace.KindReturn:

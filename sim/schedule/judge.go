@@ -3,15 +3,16 @@ package schedule
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/base/i18n"
-	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -21,6 +22,7 @@ const extraMoves = puzzle.WaitAlmost + puzzle.FreezeWork
 type verdict struct {
 	sightings
 	win   string       // empty if the variant holds
+	split bool         // that win needs [Board.splitting]
 	graph puzzle.Graph // with the usual moves; zero after a quick search
 }
 
@@ -34,60 +36,26 @@ func (v verdict) extraKeys() (keys string) {
 	return keys
 }
 
-// sightings is what the runs of a variant have shown.
-type sightings struct {
-	orders        inspect.RowOrders // only if a deadlock would break the goal
-	deadlock      i18n.Text         // the first; see [puzzle.Board.Deadlock]
-	broken        bool              // a run has broken the goal
-	needsRealTime trace.Fact        // see [runner.NeedsRealTime]
-	hiddenRace    trace.Fact        // see [runner.HidesRace]
-	wrote         bool              // a client has committed a change
-}
-
-// observer returns a function that adds a run of a board.
-func (s *sightings) observer(b *Board) func(*trace.Trace) {
-	return func(t *trace.Trace) {
-		if slices.Contains(b.Rules, "no-conflict-error") {
-			s.orders.Add(t)
-		}
-		s.broken = s.broken || b.damage(t) != nil
-		if e := inspect.First(t, func(e *trace.Event) bool { return runner.NeedsRealTime(e.Fact) }); e != nil {
-			s.needsRealTime = e.Fact
-		}
-		if e := inspect.First(t, func(e *trace.Event) bool { return runner.HidesRace(e.Fact) }); e != nil {
-			s.hiddenRace = e.Fact
-		}
-		s.wrote = s.wrote || inspect.First(t, showsCommit) != nil
-		victim := inspect.First(t, func(e *trace.Event) bool { return e.Outcome == trace.OutcomeDeadlock })
-		if victim != nil && s.deadlock.IsZero() {
-			s.deadlock = textDeadlock.With(victim.Actor, victim.Act().Verb)
-		}
+// of returns a variant with its verdict, and with a board on which the win can be played.
+func (v verdict) of(variant SolvedVariant) SolvedVariant {
+	variant.Board, variant.Win = variant.with(v.extraKeys()), v.win
+	variant.split = v.split
+	switch {
+	case v.win == "":
+		variant.Remarks = puzzle.Remarks{Deadlock: v.deadlock, Caveats: v.caveats(variant.Board)}
+	case v.graph.Positions != nil && v.extraKeys() == "": // of several shortest wins, take the one that the hints give
+		alone := puzzle.Puzzle{Moves: variant.Moves(), Boards: []*puzzle.Board{puzzle.NewBoard(v.graph)}}
+		variant.Win = alone.ShortestWin(0)
 	}
+	return variant
 }
 
-// showsCommit reports whether an event shows a change to a row or to the value of a rule. That need not be a statement's event:
-// the rows of a locked table show only once its lock has ended.
-func showsCommit(e *trace.Event) bool {
-	isData := func(c trace.KeyChange) bool { return c.Use == trace.ObjectData || c.Use == trace.ObjectRule }
-	return e.Fact.ID() != "initial-rows" && slices.ContainsFunc(e.Changes, isData)
-}
-
-// judge searches a board with the usual moves. If they find no win, it tries the extra ones, and then random times.
-// A quick search begins with the extra moves.
+// judge searches a board. If it has no win, judge tries again with its writes split from their commits, and then
+// refuses it if it could wrongly seem to hold.
 func (s solving) judge(ctx context.Context, v SolvedVariant) (found verdict, err error) {
-	var last *search
-	if !s.quick {
-		last = s.newSearch(v.Board)
-		last.observe = found.observer(v.Board)
-		found.graph, err = last.runForGraph(ctx)
-	}
-	if s.quick || err == nil && last.win == nil && v.waits {
-		last = s.newSearch(v.with(extraMoves))
-		last.mode, last.observe = shortestWin, found.observer(v.Board)
-		if s.quick {
-			last.mode = anyWin
-		}
-		err = last.run(ctx)
+	last, err := s.searchBoard(ctx, v.Board, &found)
+	if err == nil && last.win == nil && found.loneWrite {
+		last, err = s.searchSplit(ctx, v.Board, &found)
 	}
 	switch {
 	case err != nil:
@@ -97,12 +65,49 @@ func (s solving) judge(ctx context.Context, v SolvedVariant) (found verdict, err
 	case last.win.moves == "":
 		err = s.refuse(v, "variant %s breaks %s before the first move: begin each client with a step that is not work")
 	default:
-		found.win = last.win.moves
+		found.win, found.split = last.win.moves, last.split
 	}
 	if s.broken != nil && (found.broken || v.BreaksAsWritten) {
 		s.broken[v.Variant] = true
 	}
 	return found, err
+}
+
+// searchBoard tries the usual moves, and if they find no win, the extra ones. A quick search begins with the extra
+// moves. It returns the last search.
+func (s solving) searchBoard(ctx context.Context, b *Board, found *verdict) (last *search, err error) {
+	if s.quick {
+		return s.searchForWin(ctx, b, anyWin, &found.sightings)
+	}
+	last = s.newSearch(b)
+	last.seen = &found.sightings
+	found.graph, err = last.runForGraph(ctx)
+	if err == nil && last.win == nil && b.waits {
+		return s.searchForWin(ctx, b, shortestWin, &found.sightings)
+	}
+	return last, err
+}
+
+// searchForWin searches a board with the extra moves, and builds no graph.
+func (s solving) searchForWin(ctx context.Context, b *Board, m mode, seen *sightings) (*search, error) {
+	x := s.newSearch(b.with(extraMoves))
+	x.mode, x.seen = m, seen
+	if b.split {
+		x.limit = maxSplitPositions
+	}
+	return x, x.run(ctx)
+}
+
+// searchSplit is like searchBoard with [Board.splitting]. It builds the graph only if there is a win.
+func (s solving) searchSplit(ctx context.Context, b *Board, found *verdict) (*search, error) {
+	last, err := s.searchForWin(ctx, b.splitting(), anyWin, &found.sightings)
+	if err == nil && last.win != nil && !s.quick {
+		last, err = s.searchBoard(ctx, b.splitting(), found)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("when each write outside a transaction commits as a move of its own, %w", err)
+	}
+	return last, nil
 }
 
 // unsureError is the refusal of a variant that could wrongly seem to hold.
@@ -140,11 +145,15 @@ func (s solving) checkNoWin(ctx context.Context, v SolvedVariant, longest time.D
 	if err := s.checkClock(ctx, v, seen); err != nil {
 		return err
 	}
-	if seen.hiddenRace.ID() != "" {
-		return s.refuse(v, "variant %s could wrongly seem to keep %s: %v. Put that statement between BEGIN and COMMIT",
-			seen.hiddenRace.Args()[0])
+	if err := s.checkLevel(ctx, v); err != nil {
+		return err
 	}
-	file, err := v.tryTimes(ctx, 1, longest, seen.observer(v.Board))
+	if seen.inseparable.Text != "" {
+		return s.refuse(v, "variant %s could wrongly seem to keep %s: the other client cannot step between %s and its commit, "+
+			"because it is a CALL, or the file asks for ROW_COUNT() or warnings. Put that statement between BEGIN and COMMIT",
+			simsql.OneLine(seen.inseparable.Text))
+	}
+	file, err := v.tryTimes(ctx, 1, longest, func(t *trace.Trace) { seen.addRun(v.Board, t) })
 	if err != nil {
 		return cannotRun(ctx, s.sc, v.Board, err)
 	}
@@ -161,7 +170,37 @@ func (s solving) checkNoWin(ctx context.Context, v SolvedVariant, longest time.D
 		return s.refuse(v, "variant %s keeps %s only because it never commits a change, in any order. Look for a write that fails "+
 			"or is skipped, or for a missing COMMIT, with lockstep run --variant %[1]s")
 	}
-	return nil
+	return s.checkMatchedRows(ctx, v)
+}
+
+// checkLevel refuses a board that has run at another isolation level than an application would get from the user's
+// server, unless the file has asked for that. It does so even if the built-in database stands in for that server.
+func (s solving) checkLevel(ctx context.Context, v SolvedVariant) error {
+	server, level := realdb.From(ctx), v.level(s.sc)
+	if server == nil || level == "" || v.params["isolation"] != "default" || server.Level() == level {
+		return nil
+	}
+	return s.refuse(v, `variant %s keeps %s at %s, but this server's default is %s: add the line "param isolation=%s", `+
+		"or the level that your application sets", inSQL(level), inSQL(server.Level()), server.Level())
+}
+
+// checkMatchedRows refuses a board that holds only if MySQL counts changed rows, unless the file says that it does.
+func (s solving) checkMatchedRows(ctx context.Context, v SolvedVariant) error {
+	own := map[string]string{runner.RowCount: v.params[runner.RowCount]}
+	if _, needed := (runner.Settings{Scenario: s.sc, Variant: v.Variant, Params: own}).WithMatchedRows(); !needed {
+		return nil
+	}
+	s.quick, v.Board = true, v.withParam(runner.RowCount, runner.MatchedRows)
+	found, err := s.judge(ctx, v)
+	if err != nil || found.win == "" {
+		return err
+	}
+	win, err := found.of(v).Board.Win(ctx, found.win)
+	if err != nil {
+		return cannotRun(ctx, s.sc, v.Board, err)
+	}
+	run, step := win.Damage()
+	return unsureError{refusal(s.sc, s.sc.Variant(v.Variant).Name.Pos, "%s", runner.NeedsChangedRows(v.Variant, run, step))}
 }
 
 // aimsAtOwnRule reports whether a variant's goal is one of the file's rules about its tables.
@@ -182,13 +221,13 @@ func (s solving) checkClock(ctx context.Context, v SolvedVariant, seen *sighting
 	if v.tape == nil {
 		return nil
 	}
-	slower := s.newSearch(v.with(extraMoves))
-	slower.tape = v.tape.InOtherSeconds()
-	if slower.tape == nil {
+	b := *v.Board
+	b.tape, b.split = v.tape.InOtherSeconds(), seen.loneWrite
+	if b.tape == nil {
 		return nil
 	}
-	slower.mode, slower.observe = shortestWin, seen.observer(v.Board)
-	if err := slower.run(ctx); err != nil {
+	slower, err := s.searchForWin(ctx, &b, shortestWin, seen)
+	if err != nil {
 		return cannotRun(ctx, s.sc, v.Board, err)
 	}
 	if slower.win != nil {

@@ -35,22 +35,44 @@ func (b *Board) hasStep(matches func(*script.Step) bool) bool {
 
 var defaultIsolation = map[string]string{"postgres": "read-committed", "mysql": "repeatable-read"}
 
+// level returns the isolation level of the board's SQL as the parameter spells it, or "" if the board has no SQL.
+func (b *Board) level(sc *script.Scenario) string {
+	store, _ := sc.SQLStoreOf(b.Variant, b.params) // the board has run
+	if level := b.params["isolation"]; store != "" && level != "default" {
+		return level
+	}
+	return defaultIsolation[store]
+}
+
+// inSQL returns an isolation level as SQL spells it.
+func inSQL(level string) string { return strings.ToUpper(strings.ReplaceAll(level, "-", " ")) }
+
+func (b *Board) setsLevel() bool {
+	return b.hasStep(func(st *script.Step) bool { return strings.Contains(strings.ToUpper(st.String()), "ISOLATION") })
+}
+
+// levelText returns the words that end a verdict with its isolation level. It is zero if the board has no SQL.
+func (b *Board) levelText(sc *script.Scenario) i18n.Text {
+	switch level := inSQL(b.level(sc)); {
+	case level == "":
+		return i18n.Text{}
+	case b.setsLevel():
+		return i18n.Sprintf(" at %s or the level that a step sets", "（隔离级别为 %s，或步骤里设置的级别）", level)
+	default:
+		return i18n.Sprintf(" at %s", "（隔离级别为 %s）", level)
+	}
+}
+
 // databaseText names the database, and its isolation level unless a step on the board does.
 func (b *Board) databaseText(sc *script.Scenario) i18n.Text {
-	store, _ := sc.SQLStoreOf(b.Variant, b.params) // the board has run
-	if store == "" {
+	switch store, _ := sc.SQLStoreOf(b.Variant, b.params); { // the board has run
+	case store == "":
 		return i18n.Text{}
-	}
-	level := b.params["isolation"]
-	if level == "default" {
-		level = defaultIsolation[store]
-	}
-	setsLevel := func(st *script.Step) bool { return strings.Contains(strings.ToUpper(st.String()), "ISOLATION LEVEL") }
-	if level == "" || b.hasStep(setsLevel) {
+	case b.setsLevel():
 		return i18n.Sprintf("The data is in %s.", "数据在 %s 里。", trace.Product(store))
+	default:
+		return i18n.Sprintf("The data is in %s, at %s.", "数据在 %s 里，隔离级别是 %s。", trace.Product(store), inSQL(b.level(sc)))
 	}
-	level = strings.ToUpper(strings.ReplaceAll(level, "-", " "))
-	return i18n.Sprintf("The data is in %s, at %s.", "数据在 %s 里，隔离级别是 %s。", trace.Product(store), level)
 }
 
 // lockText names the lock's store. It adds the lease only where the parameters alone decide it.

@@ -28,7 +28,12 @@ var textWindow = i18n.New("a step at just the right moment between three timers"
 var textFreezes = i18n.New("If time passes while a client stands at a step other than work, its process freezes.",
 	"快进时，停在业务以外步骤的客户端，整个进程都会卡住。")
 
-var textDeadlock = i18n.New("%s's %s can fail with a deadlock", "%s 的 %s 可能因死锁而失败")
+var (
+	textDeadlock      = i18n.New("%s's %s can fail with a deadlock", "%s 的 %s 可能因死锁而失败")
+	textAlwaysFails   = i18n.New("%s's %s in line %d is sent, but succeeds in no order.", "%s 的 %s（第 %d 行）会发出，但在任何顺序下都不会成功。")
+	textNeverTimesOut = i18n.New(`The statement in line %d waits with a timeout, which never runs out: "puzzle moves: freeze" tries that.`,
+		"第 %d 行的语句带着超时等待，但这些操作不会让它超时：“puzzle moves: freeze”会尝试这种情况。")
+)
 
 // NotTried names, as plain text, what the moves of a user's file leave out.
 func NotTried(sc *script.Scenario) i18n.Text {
@@ -58,11 +63,12 @@ func (s *Solution) addTexts(sc *script.Scenario) {
 		b.Verdict = i18n.Sprintf("The shortest order that breaks the rule `%s` has %d moves.",
 			"最少 %[2]d 步就能违反规则 `%[1]s`。", goal, len(v.Win))
 		if b.Safe() {
-			b.Verdict = i18n.Sprintf("The search has played every order of these moves, and the rule `%s` always holds. It also holds in runs with random times.",
-				"这些操作的每一种顺序都搜索过了，规则 `%s` 始终成立；随机安排时间运行，它也成立。", goal)
+			b.Verdict = i18n.Sprintf("The search has played every order of these moves, and the rule `%s` always holds%s. It also holds in runs with random times.",
+				"这些操作的每一种顺序都搜索过了，规则 `%s` 始终成立%s；随机安排时间运行，它也成立。", goal, v.Level)
+			b.Remarks, b.Verdict = v.Remarks, v.WithCaveats(b.Verdict)
 		}
-		if !b.Deadlock.IsZero() { // it comes first, because a small window shows only one line
-			b.Verdict = i18n.Sprintf("**%s.** %s", "**%s**。%s", b.Deadlock, b.Verdict)
+		if !v.Deadlock.IsZero() { // it comes first, because a small window shows only one line
+			b.Verdict = i18n.Sprintf("**%s.** %s", "**%s**。%s", v.Deadlock, b.Verdict)
 		}
 	}
 	s.Rules = s.Boards[0].Rules

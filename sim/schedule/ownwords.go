@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -26,6 +27,7 @@ var (
 	textGetsLock = i18n.New("it gets the lock at a later try", "重试后拿到了锁")
 	textTime     = i18n.New("time", "时间")
 	textAlmost   = i18n.New("a lease or a timeout is about to run out", "有锁即将过期，或有等待即将超时")
+	textCommits  = i18n.New("the server commits that", "服务器自动提交")
 	textReturns  = i18n.New("it returns early", "提前返回")
 )
 
@@ -107,6 +109,9 @@ func (o ownWords) said(st *script.Step, texts ...string) string {
 }
 
 func (o ownWords) request(message *network.Request, d doing) (saying, error) {
+	if message.Command == simsql.AutocommitCommand {
+		return saying{row: step(textCommits, noReply), reply: func(*trace.Event) i18n.Text { return textOK }}, nil
+	}
 	purpose := message.Op.Purpose
 	if d.requests > 0 && (o.isWhole(d.Step) || d.refused || purpose == trace.PurposeWait || purpose == trace.PurposeHousekeeping) {
 		return saying{role: roleFree}, nil

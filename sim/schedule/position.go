@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -83,6 +84,8 @@ func (p *position) move(ctx context.Context, key string) (*position, error) {
 		q := p.after(key)
 		q.standing(client).to = p.now
 		return q.advance(ctx, p.board.Slot)
+	case p.commits(0) || p.commits(1): // the server does not wait for a client there
+		return nil, nil
 	case key == puzzle.Wait, key == puzzle.FreezeWork:
 		return p.wait(ctx, key)
 	case key == puzzle.WaitAlmost:
@@ -113,7 +116,8 @@ func (p *position) run(ctx context.Context, end time.Duration, how ending) (*pos
 		open = never
 	}
 	sc, d := q.spell(open).scenario(p.parsed), &director{board: p.board, position: q, ending: how}
-	result, err := runner.Settings{Scenario: sc, Faults: q.troubleFaults(), NoSource: true, Director: d}.Run(p.board.Context(ctx))
+	settings := runner.Settings{Scenario: sc, Faults: q.troubleFaults(), NoSource: true, SplitWrites: p.board.split, Director: d}
+	result, err := settings.Run(p.board.Context(ctx))
 	if err != nil {
 		return nil, how, p.failed(cmp.Or(d.unworded, err))
 	}
@@ -122,7 +126,7 @@ func (p *position) run(ctx context.Context, end time.Duration, how ending) (*pos
 		return q, d.ending, err
 	}
 	d.catchUp()
-	d.record.trace = result.Trace
+	d.record.trace, d.record.seen = result.Trace, result.SQL
 	w := d.stage.Recorder.World()
 	q.record, q.finished = d.record, q.hasFinished(w, 0) && q.hasFinished(w, 1)
 	return q, d.ending, nil
@@ -167,6 +171,12 @@ func (p *position) standing(client int) *gate {
 		return g
 	}
 	return nil
+}
+
+// commits reports whether a client stands between a write outside a transaction and its commit.
+func (p *position) commits(client int) bool {
+	g := p.standing(client)
+	return g != nil && g.command == simsql.AutocommitCommand
 }
 
 func (p *position) hasFinished(w *trace.World, client int) bool {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Replay is a game as an ordinary scenario, which has the events of its board. Its only pauses are the player's waits.
@@ -49,6 +50,12 @@ func (p *position) replay() *Replay {
 		r.Culprit, r.Other = r.Other, r.Culprit
 	}
 	return r
+}
+
+// Damage returns the run of a win, and the step that breaks the rule.
+func (r *Replay) Damage() (*trace.Trace, int) {
+	run := r.position.record.trace
+	return run, r.position.board.damage(run).Step
 }
 
 // Scenario returns the game's file, whose one variant has the given name. It checks only the goal's first rule,

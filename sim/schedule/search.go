@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"maps"
 	"runtime"
@@ -18,14 +19,14 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // The limits of one search.
 const (
-	MaxPositions = 5000
-	maxEvents    = 3_000_000 // in all runs, which bounds its time if waits are full of renewals
-	maxBoards    = 50_000    // in its graph, which has a position again for each history that shows
+	MaxPositions      = 5000
+	maxSplitPositions = 50_000 // for a board with [Board.splitting], if the search needs no graph
+	eventsPerPosition = 600    // on average; it bounds the search's time if waits are full of renewals
+	maxBoards         = 50_000 // in its graph, which has a position again for each history that shows
 )
 
 // The number of nodes that a search expands before it looks at its limits, and reports its progress. It does not depend
@@ -35,7 +36,11 @@ const batch, deepBatch = 64, 4
 // searchMemory is how many bytes of garbage a search may keep.
 const searchMemory = 256 << 20
 
-var errTooLarge = fmt.Errorf("it is too large: the limit is %s positions, or fewer if their runs are long", i18n.Count(MaxPositions))
+var errTooLarge = errors.New("it is too large")
+
+func (s *search) tooLarge() error {
+	return fmt.Errorf("%w: the limit is %s positions, or fewer if their runs are long", errTooLarge, i18n.Count(s.limit))
+}
 
 // node is a position with what it shows.
 type node struct {
@@ -70,10 +75,10 @@ func (m mode) endsAtWin() bool { return m == shortestWin || m == anyWin }
 type search struct {
 	*Board
 	mode     mode
-	game     string             // the moves of [oneGame]
-	limit    int                // of positions
-	progress func(added int)    // unless nil, it is told of each batch
-	observe  func(*trace.Trace) // unless nil, it gets each run
+	game     string          // the moves of [oneGame]
+	limit    int             // of positions
+	progress func(added int) // unless nil, it is told of each batch
+	seen     *sightings      // unless nil, it gets each run
 
 	moves  []puzzle.Move
 	nodes  []*node
@@ -128,8 +133,8 @@ func (s *search) run(ctx context.Context) error {
 	s.moves, s.index = s.Moves(), map[identity]int{}
 	s.add(first)
 	for len(s.open) > 0 && !(s.mode.endsAtWin() && s.win != nil) {
-		if len(s.nodes) > s.limit || s.events > maxEvents {
-			return errTooLarge
+		if len(s.nodes) > s.limit || s.events > s.limit*eventsPerPosition {
+			return s.tooLarge()
 		}
 		from := s.nextBatch()
 		all, err := s.expand(ctx, from)
@@ -141,7 +146,7 @@ func (s *search) run(ctx context.Context) error {
 			}
 			s.next[from[i]] = next
 		}
-		if err != nil { // only now, so that the observer has seen all runs that have succeeded
+		if err != nil { // only now, so that s.seen has all runs that have succeeded
 			return err
 		}
 		if s.mode == anyWin { // it goes on with the first move of the first node, so that a win has few needless waits
@@ -260,8 +265,8 @@ func (s *search) add(n *node) edge {
 	}
 	if run := n.record.trace; run != nil {
 		s.events += run.Len()
-		if s.observe != nil {
-			s.observe(run)
+		if s.seen != nil {
+			s.seen.addPosition(n.position)
 		}
 		n.record = record{} // each move makes a run of its own
 	}

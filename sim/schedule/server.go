@@ -38,6 +38,7 @@ func (s solving) onEitherDatabase(ctx context.Context) (*Solution, error) {
 	if isFatal(ctx, refused) {
 		return nil, refused
 	}
+	s.Judged, onServer.Judged = nil, nil // a win on the server can still overrule these verdicts
 	solution, err := s.solve(ctx)
 	if err != nil {
 		return nil, cmp.Or(context.Cause(ctx), refused)

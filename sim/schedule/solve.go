@@ -3,11 +3,13 @@ package schedule
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/base/garbage"
 	"github.com/lockstep-sim/lockstep/base/i18n"
+	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -22,6 +24,10 @@ type Solver struct {
 	// Progress, unless nil, is called now and then during a search, on the caller's goroutine. positions counts those
 	// that this search has played so far. A variant can have several searches.
 	Progress func(variant string, positions int)
+	// Judged, unless nil, gets a variant as soon as a search has judged it, on the caller's goroutine. The search then
+	// goes on after a variant that it refuses. Judged misses the variants that come from the cache, or from the built-in
+	// database in place of a server.
+	Judged func(SolvedVariant)
 }
 
 // Solution is the puzzle of a user's file. Its first board is the first variant that breaks the goal's rule, and
@@ -44,6 +50,9 @@ type SolvedVariant struct {
 	BreaksAsWritten bool
 	// Win is a shortest list of moves that breaks the rule, or empty if no order of the moves does.
 	Win string
+	// Level ends a verdict with the isolation level, as in " at READ COMMITTED". It is zero without SQL.
+	Level i18n.Text
+	puzzle.Remarks
 }
 
 // Solve searches each variant of a file with puzzle lines, on all processors. It uses the real database of ctx, if that
@@ -92,7 +101,7 @@ func (s solving) solve(ctx context.Context) (*Solution, error) {
 		s.keep(found)
 	}
 	for i := range variants {
-		variants[i].Board = variants[i].with(found.Extra)
+		variants[i].Board, variants[i].Remarks = found.board(i, boards[i]), found.Remarks[i]
 	}
 	return solution(s.sc, variants, found)
 }
@@ -104,39 +113,55 @@ func (s solving) asWritten(ctx context.Context, b *Board) (SolvedVariant, *trace
 	if err != nil {
 		return SolvedVariant{}, nil, cmp.Or(context.Cause(ctx), err)
 	}
-	return SolvedVariant{Board: b, BreaksAsWritten: b.damage(result.Trace) != nil}, result.Trace, nil
+	return SolvedVariant{Board: b, BreaksAsWritten: b.damage(result.Trace) != nil, Level: b.levelText(s.sc)}, result.Trace, nil
 }
 
 // graphs is the result of searching a file.
 type graphs struct {
-	Extra  string         `json:"extra"` // the keys of the further moves that all boards offer
-	Graphs []puzzle.Graph `json:"graphs"`
-	// Deadlocks has, by variant, the first deadlock that a run has shown; see [puzzle.Board.Deadlock].
-	Deadlocks map[string]i18n.Text `json:"deadlocks,omitempty"`
+	Extra string `json:"extra"` // the keys of the further moves that all boards offer
+	// These have an element for each variant.
+	Graphs  []puzzle.Graph   `json:"graphs"`
+	Split   []bool           `json:"split"` // see [Board.splitting]
+	Remarks []puzzle.Remarks `json:"remarks"`
+}
+
+// board returns the board of a variant as its graph has it.
+func (g graphs) board(variant int, b *Board) *Board {
+	b = b.with(g.Extra)
+	b.split = g.Split[variant]
+	return b
 }
 
 // searchAll judges each variant. If the win of one needs an extra move, all boards offer that move, or its key would
 // give the answer away.
 func (s solving) searchAll(ctx context.Context, variants []SolvedVariant) (found graphs, err error) {
 	defer garbage.CollectRarely(searchMemory)()
-	found.Deadlocks = map[string]i18n.Text{}
-	verdicts := make([]verdict, len(variants))
-	for i, v := range variants {
-		if verdicts[i], err = s.judge(ctx, v); err != nil {
+	var wins []string
+	var refusals []error
+	for _, v := range variants {
+		verdict, err := s.judge(ctx, v)
+		if isFatal(ctx, err) || err != nil && s.Judged == nil {
 			return found, err
 		}
-		if deadlock := verdicts[i].deadlock; !deadlock.IsZero() {
-			found.Deadlocks[v.Variant] = deadlock
+		if err != nil {
+			refusals = append(refusals, err)
+			continue
 		}
-		found.Graphs, found.Extra = append(found.Graphs, verdicts[i].graph), found.Extra+verdicts[i].extraKeys()
+		v = verdict.of(v)
+		if s.Judged != nil {
+			s.Judged(v)
+		}
+		wins, found.Extra = append(wins, verdict.win), found.Extra+verdict.extraKeys()
+		found.Graphs, found.Split = append(found.Graphs, verdict.graph), append(found.Split, verdict.split)
+		found.Remarks = append(found.Remarks, v.Remarks)
 	}
-	if found.Extra == "" && !s.quick {
-		return found, nil
+	if refusals != nil || found.Extra == "" && !s.quick {
+		return found, errors.Join(refusals...)
 	}
 	for i, v := range variants {
-		again := s.newSearch(v.with(found.Extra))
+		again := s.newSearch(found.board(i, v.Board))
 		if s.quick {
-			again.mode, again.game = oneGame, verdicts[i].win
+			again.mode, again.game = oneGame, wins[i]
 		}
 		if found.Graphs[i], err = again.runForGraph(ctx); err != nil {
 			return found, cannotRun(ctx, s.sc, v.Board, err)
@@ -158,13 +183,7 @@ func (s solving) newSearch(b *Board) *search {
 // solution puts the variant with the bug first.
 func solution(sc *script.Scenario, variants []SolvedVariant, found graphs) (*Solution, error) {
 	s := &Solution{Puzzle: &puzzle.Puzzle{}, Variants: variants}
-	for i, g := range found.Graphs {
-		b := puzzle.NewBoard(g)
-		if b.Safe() {
-			b.Deadlock = found.Deadlocks[variants[i].Variant]
-		}
-		s.Boards = append(s.Boards, b)
-	}
+	s.Boards = slicex.Map(found.Graphs, puzzle.NewBoard)
 	bug := slices.IndexFunc(variants, func(v SolvedVariant) bool { return v.BreaksAsWritten })
 	if bug < 0 {
 		bug = slices.IndexFunc(s.Boards, func(b *puzzle.Board) bool { return !b.Safe() })

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/base/textfile"
 	"github.com/lockstep-sim/lockstep/base/verbs"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 )
 
@@ -231,12 +232,15 @@ func (s *Scenario) ruleNames() []string {
 // maxRules bounds the queries that follow each commit.
 const maxRules = 16
 
-// sqlVerbs returns the first words of the clients' statements.
+// sqlVerbs returns the first words of the clients' statements, and the command with which a lone write commits.
 func (s *Scenario) sqlVerbs() (out []string) {
 	for _, c := range s.Clients {
 		for _, st := range slicex.Filter(c.Steps, Step.IsSQL) {
 			out = append(out, st.Verb.Text)
 		}
+	}
+	if len(out) > 0 {
+		out = append(out, simsql.AutocommitCommand)
 	}
 	return out
 }

@@ -33,9 +33,10 @@ type Coverage struct {
 	// These describe the first story of their kind. They keep nobody out, so they get no verdict.
 	strayActivity, spent, failedStatement i18n.Text
 
-	rules  bool         // the scenario has invariants of its own
-	unsure []trace.Fact // why the runs on a real database are not certain
-	sight  *sight       // nil unless the subject is a scenario
+	rules     bool         // the scenario has invariants of its own
+	loneWrite bool         // a client writes outside a transaction
+	unsure    []trace.Fact // why the runs on a real database are not certain
+	sight     *sight       // nil unless the subject is a scenario
 }
 
 func newCoverage(w *Workload) Coverage {
@@ -52,6 +53,7 @@ func (c *Coverage) add(w *Workload, o Outcome) {
 	for _, name := range o.Trace.Header().Checks {
 		c.invariants[name], c.rules = true, c.rules || isRule(name)
 	}
+	c.loneWrite = c.loneWrite || o.loneWrite
 	if c.sight != nil {
 		c.sight.add(o)
 	}

@@ -22,7 +22,8 @@ type Outcome struct {
 	// Missed reports that a deviation never struck. Such a run says nothing about the lock.
 	Missed bool
 
-	endless bool // the run was cut off at the horizon
+	loneWrite bool // a client has written outside a transaction
+	endless   bool // the run was cut off at the horizon
 }
 
 // Play runs a story. If it never comes to rest, it ends once every bound has had time to pass.
@@ -41,6 +42,7 @@ func Play(ctx context.Context, st story.Story) Outcome {
 	o.Err = err
 	if err == nil {
 		o.Trace, o.Missed = r.Trace, len(r.Missed) > 0 || skipsExit(st, r.Trace)
+		o.loneWrite = r.SQL.LoneWrite.Text != "" || r.SQL.Inseparable.Text != ""
 	}
 	return o
 }

@@ -41,6 +41,8 @@ type Report struct {
 	Ending EndReason
 	// OnServer means that the subject's SQL has run on a real database.
 	OnServer bool
+	// MatchedRows means that the subject has passed with MySQL's changed rows, and that this is the search with matched rows.
+	MatchedRows bool
 	// Unjudged holds the first few stories whose runs ended in an error.
 	Unjudged []Outcome
 	// Unrepeated holds the first few stories, on a library or a real database, that replays did not confirm.
@@ -108,7 +110,35 @@ func (r *Report) Result() Result {
 // Search explores the subject's workloads, judges each symptom by the rules, and
 // shrinks the findings. If ctx ends, it returns what it has found so far. Errors are for wrong
 // options, for subjects that cannot run, and for a library's driver that fails.
+//
+// A scenario that has to pass with both of MySQL's row counts is searched with each, in half of the Budget.
 func Search(ctx context.Context, subject Subject, opts Options) (*Report, error) {
+	matched, needed := subject.Settings.WithMatchedRows()
+	if !needed {
+		return searchOnce(ctx, subject, opts)
+	}
+	opts.Budget -= opts.Budget / 2
+	report, err := searchOnce(ctx, subject, opts)
+	if err != nil || !report.passes() {
+		return report, err
+	}
+	subject.Settings = matched
+	second, err := searchOnce(ctx, subject, opts)
+	if err != nil {
+		return nil, err
+	}
+	if second.passes() {
+		return report, nil
+	}
+	second.MatchedRows = true
+	return second, nil
+}
+
+func (r *Report) passes() bool {
+	return len(r.Findings) == 0 && r.Result() == NothingFound && r.Ending != Interrupted
+}
+
+func searchOnce(ctx context.Context, subject Subject, opts Options) (*Report, error) {
 	defer garbage.CollectRarely(searchMemory)()
 	began := time.Now()
 	opts, err := opts.resolved()

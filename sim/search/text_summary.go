@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/runner/story"
 )
 
@@ -20,6 +21,9 @@ func (p *page) summary(r *Report) {
 		verdict = i18n.Sprintf("%v The search was stopped early.", "%v搜索被提前中止。", verdict)
 	}
 	p.line(0, verdict)
+	if r.MatchedRows {
+		p.line(0, i18n.Sprintf("That is with row-count=matched. %v", "这是 row-count=matched 时的结果。%v", runner.CountsDiffer))
+	}
 	if why := r.Coverage.blindSpot(); !why.IsZero() && len(r.Findings) == 0 {
 		p.line(0, why)
 	}
@@ -183,6 +187,8 @@ func (r *Report) unchecked(full bool) (out textList) {
 	out.addIf(refused > 0 && r.OnServer, i18n.Sprintf("stories whose SQL was refused (%v)", "SQL 被拒绝的 %v 个场景", i18n.Count(refused)))
 	out.addIf(refused > 0 && !r.OnServer,
 		i18n.Sprintf("stories that need --database (%v)", "需要 --database 的 %v 个场景", i18n.Count(refused)))
+	out.addIf(r.Coverage.loneWrite, i18n.New("a race between a write outside a transaction and its commit (a puzzle tries that)",
+		"事务之外的写入与其提交之间的竞争（谜题会尝试这种情况）"))
 	out.addIf(r.can.endless, i18n.New("the end of a lease", "锁过期"))
 	if r.Unfinished() { // it is too early to say what the lock never does
 		return append(out, i18n.New("the remaining stories", "其余场景"))

@@ -69,6 +69,8 @@ type Result struct {
 	Oldest bool `json:"oldest,omitempty"`
 	// Scanned means that a locking read had no index to use, and has locked every row on its way.
 	Scanned bool `json:"scanned,omitempty"`
+	// Held means that a write outside a transaction has yet to commit, which its client's next request does.
+	Held bool `json:"held,omitempty"`
 	// Token is the fencing token in the entry of a log that was read.
 	Token uint64 `json:"token,omitempty"`
 	// Session is the number of the server's session that a pooler has chosen, from 1.

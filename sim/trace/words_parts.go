@@ -23,8 +23,6 @@ var partWords = []wording{
 		"{1} 按真实时间计时，而运行期间真实时间几乎不走，所以即使该触发，它也不会触发"),
 	fact("unsure-commits", "a woken statement committed at once, so the data were not checked between its commit and the one before",
 		"被唤醒的语句立即提交了，所以没有检查它和上一次提交之间的数据"),
-	fact("unsure-autocommit", "{1} commits by itself, so no other client could run between its read and its commit",
-		"{1} 会自动提交，所以其他客户端无法插到它的读取和提交之间"),
 	fact("advisory-lock", "an advisory lock", "咨询锁"),
 	fact("advisory-lock-key", "advisory lock {1}", "咨询锁 {1}"),
 	fact("named-lock-key", "lock {1}", "命名锁 {1}"),

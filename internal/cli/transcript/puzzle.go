@@ -45,7 +45,7 @@ func (t *phaseText) puzzleEnding() {
 		if !b.Deadlock.IsZero() {
 			outcome = i18n.Sprintf("%s, but %s", "%s，但 %s", outcome, b.Deadlock)
 		}
-		t.say("- ", i18n.Sprintf("%s: %s.", "%s：%s。", b.Label, outcome))
+		t.say("- ", b.WithCaveats(i18n.Sprintf("%s: %s.", "%s：%s。", b.Label, outcome)))
 	}
 	t.say("", t.Puzzle.LeftOut)
 }

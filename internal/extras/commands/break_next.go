@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/base/shell"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/cli"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/search"
 )
 
@@ -31,6 +32,9 @@ func replayCommand(name string, report *search.Report, flags *breakFlags) i18n.T
 	command := "lockstep play " + shell.Path(name)
 	if flags.variant != "" {
 		command += " --variant " + shell.Word(flags.variant)
+	}
+	if report.MatchedRows {
+		command += " --set " + runner.RowCount + "=" + runner.MatchedRows
 	}
 	for _, fault := range report.Faults {
 		command += " --if " + shell.Word(fault)

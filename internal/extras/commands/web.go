@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/web/runpage"
 	"github.com/lockstep-sim/lockstep/internal/web/server"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/sim/schedule"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
 
@@ -126,7 +127,7 @@ func reopener(file string) func(context.Context) (runpage.Source, error) {
 		}
 		if s.Lib != nil {
 			s.Lib.Prepare(ctx)
-			_, err = s.Lib.Solve(ctx, nil)
+			_, err = s.Lib.Solve(ctx, schedule.Solver{})
 		}
 		if errors.Is(err, realdb.ErrServer) { // lockstep gives up a server that has failed
 			err = fmt.Errorf("%w; once it is back, start lockstep web again", err)

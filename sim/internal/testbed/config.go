@@ -41,6 +41,7 @@ type config struct {
 	defence   likes.Defence
 	order     likeOrder
 	isolation sqlstore.Isolation
+	matched   bool // MySQL counts the rows that a write finds
 
 	pool, coupons int
 	index, pooler bool

@@ -30,6 +30,8 @@ type OwnSQL struct {
 	Store  string // "postgres" or "mysql"
 	Schema []simsql.Statement
 	Rules  []sqlstore.Rule
+	// Splits makes each write outside a transaction commit with a request of its own.
+	Splits bool
 	// Open returns a real database. If it is nil, the built-in one is used.
 	Open func(realdb.Config) (simsql.Database, error)
 }
@@ -71,6 +73,14 @@ func (x *Testbed) DumpSQL() string {
 	return ""
 }
 
+// SeenInSQL returns [sqlstore.Node.Seen] for that database, if there is one.
+func (x *Testbed) SeenInSQL() sqlstore.Seen {
+	if own, ok := x.data.(*ownBackend); ok {
+		return own.store.Seen()
+	}
+	return sqlstore.Seen{}
+}
+
 func (x *Testbed) openOwn(proc *kernel.Process) (simsql.Database, error) {
 	level := string(x.cfg.isolation)
 	if x.SQL.Open != nil {
@@ -80,7 +90,7 @@ func (x *Testbed) openOwn(proc *kernel.Process) (simsql.Database, error) {
 		all, rules := x.statements(), len(x.SQL.Rules)
 		return x.SQL.Open(realdb.Config{
 			File:      realdb.File{Schema: x.SQL.Schema, Rules: all[:rules], Steps: all[rules:]},
-			Isolation: level, After: x.timers(proc), Outside: x.k.Outside, Fail: x.k.Fail,
+			Isolation: level, Matched: x.cfg.matched, After: x.timers(proc), Outside: x.k.Outside, Fail: x.k.Fail,
 			Unsure: func(why trace.Fact) { x.doubt(proc, why) },
 		})
 	}
@@ -88,7 +98,8 @@ func (x *Testbed) openOwn(proc *kernel.Process) (simsql.Database, error) {
 		return nil, noSerializable()
 	}
 	kind := dialects[x.SQL.Store].Kind()
-	return rowstore.New(rowstore.Config{Kind: kind, After: x.timers(proc), Isolation: level, Exact: true}), nil
+	cfg := rowstore.Config{Kind: kind, After: x.timers(proc), Isolation: level, Matched: x.cfg.matched, Exact: true}
+	return rowstore.New(cfg), nil
 }
 
 // doubt records why the result of a run on a real server is not certain.
@@ -197,7 +208,9 @@ func (c *Client) send(s *Step) (err error) {
 		q.conn, err = c.x.data.(*ownBackend).store.Connect(c.Proc)
 	}
 	if err == nil {
-		q.answer, err = q.conn.Do(s.SQL)
+		st := s.SQL
+		st.Hold = c.x.SQL.Splits
+		q.answer, err = q.conn.Do(st)
 	}
 	if sqltext.Begins.MatchString(outline) {
 		q.open = q.open || err == nil

@@ -58,9 +58,21 @@ type Board struct {
 	// Rest has the number of steps left at each position from which every order of steps wins, and None at the
 	// others. It is nil without [Puzzle.OfferPlayOut].
 	Rest []int `json:"rest,omitempty"`
-	// Deadlock is a clause of plain text that names a step which can fail with a deadlock. Only a safe board of a
-	// user's file can have it, and its Verdict contains it.
-	Deadlock i18n.Text `json:"-"`
+	// Remarks are zero, except on a safe board of a user's file. Its Verdict contains them.
+	Remarks `json:"-"`
+}
+
+// Remarks qualify the verdict on a board without a win. They are plain text without words of the user.
+type Remarks struct {
+	// Deadlock is a clause that names a step which can fail with a deadlock, or zero.
+	Deadlock i18n.Text `json:"deadlock,omitzero"`
+	// Caveats has a sentence for each statement that always fails, and for a timeout that never runs out.
+	Caveats []i18n.Text `json:"caveats,omitempty"`
+}
+
+// WithCaveats returns a verdict's sentence, followed by the caveats.
+func (r Remarks) WithCaveats(verdict i18n.Text) i18n.Text {
+	return i18n.Join(i18n.New(" ", ""), append([]i18n.Text{verdict}, r.Caveats...)...)
 }
 
 // NewBoard returns the board of a graph, without its texts.

@@ -45,7 +45,23 @@ type Statement struct {
 	Line, Col int
 	// Trusted marks a statement of our own locks. A database that refuses what it may not run exactly runs it anyway.
 	Trusted bool
+	// Hold asks a [Database] not to commit a write outside a transaction until the session's next statement, which
+	// has to be COMMIT. Other statements ignore it.
+	Hold bool
 }
+
+// Autocommit says what has become of a write outside a transaction.
+type Autocommit int
+
+// The states of such a write. Any other statement has the zero value, and so has a write that fails.
+const (
+	Committed   Autocommit = iota + 1 // at once; [Statement.Hold] would have held it
+	Held                              // it waits for COMMIT
+	Inseparable                       // the database cannot hold back its commit, so even one that fails may have committed
+)
+
+// AutocommitCommand names the request that commits a write which is [Held].
+const AutocommitCommand = "AUTOCOMMIT"
 
 // Answer is what the server sends back.
 type Answer struct {
@@ -66,6 +82,8 @@ type Answer struct {
 	// may choose another. Only the built-in database reports them, and only for a scenario's own SQL.
 	Locked   []string
 	AnyOrder bool
+	// Autocommit is set only by a [Database].
+	Autocommit Autocommit
 }
 
 // String returns the answer in a few words.

@@ -23,6 +23,7 @@ type SessionState struct {
 	// FarBack means that more than MaxFor others are ahead in the queue. The record then keeps only the first
 	// of For, because otherwise each waiter that leaves the head of the queue would change all sessions.
 	FarBack bool
+	Limited bool // its wait has a timeout
 
 	HoldFacts []trace.Fact // the translatable form of Holds
 	WaitFact  trace.Fact   // and that of Waits

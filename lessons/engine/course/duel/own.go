@@ -105,16 +105,16 @@ func (o *Own) saved(ctx context.Context, board int, moves string) (name, text st
 // Summary returns Markdown that says how each variant came out.
 func (o *Own) Summary() i18n.Text {
 	var points []i18n.Text
-	for i, v := range o.Solution.Variants {
-		point := i18n.Sprintf("- `%s`: no order of these moves breaks it.", "- `%s`：这些操作怎么排都不会出错。", v.Variant)
-		switch deadlock := o.Solution.Boards[i].Deadlock; {
+	for _, v := range o.Solution.Variants {
+		point := i18n.Sprintf("- `%s`: no order of these moves breaks it%s.", "- `%s`：这些操作怎么排都不会出错%s。", v.Variant, v.Level)
+		switch {
 		case v.Win != "":
 			point = i18n.Sprintf("- `%s` breaks in %d moves.", "- `%s`：%d 步就会出错。", v.Variant, len(v.Win))
-		case !deadlock.IsZero():
-			point = i18n.Sprintf("- `%s`: no order of these moves breaks it, but %s.",
-				"- `%s`：这些操作怎么排都不会违反规则，但 %s。", v.Variant, deadlock)
+		case !v.Deadlock.IsZero():
+			point = i18n.Sprintf("- `%s`: no order of these moves breaks it%s, but %s.",
+				"- `%s`：这些操作怎么排都不会违反规则%s，但 %s。", v.Variant, v.Level, v.Deadlock)
 		}
-		points = append(points, point)
+		points = append(points, v.WithCaveats(point))
 	}
 	return i18n.Join(i18n.Same("\n\n"), i18n.Join(i18n.Same("\n"), points...), o.Solution.LeftOut)
 }

@@ -208,13 +208,14 @@ func (o *own) solve(ctx context.Context, solver schedule.Solver) (*duel.Own, *ca
 }
 
 // Solve searches the puzzle of the user's scenario, if it has one, and returns it or why it is refused. Without it,
-// the first call of [Library.Activities] searches, and shows no progress.
-func (l *Library) Solve(ctx context.Context, progress func(variant string, positions int)) (*schedule.Solution, error) {
+// the first call of [Library.Activities] searches, and shows no progress. The library's cache replaces the solver's.
+func (l *Library) Solve(ctx context.Context, solver schedule.Solver) (*schedule.Solution, error) {
 	own := l.own.Load()
 	if own == nil || !own.sc.IsPuzzle() {
 		return nil, nil
 	}
-	solved, _, err := own.solve(ctx, schedule.Solver{Cache: l.PuzzleCache, Progress: progress})
+	solver.Cache = l.PuzzleCache
+	solved, _, err := own.solve(ctx, solver)
 	if err != nil {
 		return nil, err
 	}

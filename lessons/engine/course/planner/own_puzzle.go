@@ -49,7 +49,7 @@ func (s *shelf) activities(ctx context.Context, src source) (_ *catalog.Activiti
 	}
 	lib := library.New(sc)
 	lib.PuzzleCache = s.solver.Cache
-	solution, err := lib.Solve(s.databaseFor(ctx, src.name, sc), s.solver.Progress)
+	solution, err := lib.Solve(s.databaseFor(ctx, src.name, sc), s.solver)
 	if err != nil {
 		return nil, "", err
 	}

@@ -16,10 +16,11 @@ import (
 // Cause returns a cause in a few sentences, or the zero text if it has none that is certain. It leaves out
 // Halfway, Blind and Rival, which only suggest a cause.
 func Cause(c inspect.Cause) i18n.Text {
+	text := sentences(overlap(c.Overlap), lock(c))
 	if c.Stale == nil {
-		return lock(c)
+		return text
 	}
-	return sentences(lock(c), stale(c.Stale))
+	return sentences(text, stale(c.Stale))
 }
 
 // sentences joins two texts, of which either may be zero.

@@ -20,6 +20,8 @@ type Config struct {
 	// Isolation is "read-committed", "repeatable-read" or "serializable". Empty means the documented default
 	// of the product, whatever the server is set to.
 	Isolation string
+	// Matched makes MySQL count the rows that a write finds, and not only those that it changes.
+	Matched bool
 	// File is needed only by a run that plays a [Tape].
 	File File
 	// After calls do when d of virtual time has passed, unless it is cancelled first.

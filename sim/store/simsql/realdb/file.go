@@ -13,7 +13,8 @@ import (
 // file is what a run knows in advance about its statements.
 type file struct {
 	routines    []string // the statements that create functions, procedures and triggers
-	triggers    bool     // one of those creates a trigger
+	wraps       bool     // something else calls one of those, such as a view
+	looksBack   bool     // a statement matches [sqltext.AsksAboutPrevious]
 	timeouts    bool     // a statement names a timeout, or may compute its name
 	definitions []string // those with which clients create or remove something, listed again each time they run
 }
@@ -43,11 +44,15 @@ var (
 // learn takes note of any statement of the file.
 func (f *file) learn(text string) {
 	f.timeouts = f.timeouts || namesTimeout.MatchString(text)
-	if kind := createsRoutine.FindStringSubmatch(sqltext.Outline(text)); kind != nil {
-		f.routines, f.triggers = append(f.routines, text), f.triggers || kind[1] == "TRIGGER"
+	f.looksBack = f.looksBack || sqltext.AsksAboutPrevious.MatchString(text)
+	switch outline := sqltext.Outline(text); {
+	case createsRoutine.MatchString(outline):
+		f.routines = append(f.routines, text)
 		if migrates.MatchString(text) {
 			f.definitions = append(f.definitions, text)
 		}
+	case defines.MatchString(outline) && len(f.called(text)) > 0:
+		f.wraps = true
 	}
 }
 

@@ -77,15 +77,19 @@ func (in input) isAnsweredBy(out output) bool {
 // statementEntry returns the entry of a frame's statement. Its text has the answer, so that no two histories are equal
 // in which a client has learnt different things.
 func statementEntry(f *frame, before *view, t traits) entry {
-	in, outcome, succeeded := f.input, "waits", false
+	in, succeeded, held := f.input, false, false
+	outcome := fmt.Sprint("waits ", in.statement.Hold)
 	if i := slices.IndexFunc(f.outputs, in.isAnsweredBy); i >= 0 {
 		a := f.outputs[i].answer
-		outcome, succeeded = answerText(a), a.Err == nil
+		outcome, succeeded, held = answerText(a), a.Err == nil, a.Autocommit == simsql.Held
 	}
 	e := entry{in.number, other, keyOf(in.statement) + ": " + outcome}
 	outline, open := sqltext.Outline(in.statement.Text), before.session(in.number).state.State != ""
 	switch {
 	case !t.simple:
+	case held && t.volatile && t.onPostgres: // it fixes the value of its now(), as a BEGIN does
+	case held:
+		e.class = uncommitted
 	case !open && succeeded && simpleBegin.MatchString(outline) && t.volatile && t.onPostgres:
 		e.class = timedBegin
 	case !open && succeeded && simpleBegin.MatchString(outline):
@@ -102,7 +106,7 @@ func statementEntry(f *frame, before *view, t traits) entry {
 
 // answerText returns all that a client can keep of an answer. An error's message can have the ids of processes.
 func answerText(a simsql.Answer) string {
-	return fmt.Sprintf("%s %d %#v", state(a.Err), a.Affected, a.Rows)
+	return fmt.Sprintf("%s %d %d %#v", state(a.Err), a.Affected, a.Autocommit, a.Rows)
 }
 
 // text returns a text that is equal for two histories if they differ only in the order of neighbours that commute.

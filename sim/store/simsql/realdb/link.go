@@ -31,6 +31,7 @@ type dialect struct {
 	create, drop            string
 	kills                   string // selects statements that end the sessions in a database
 	settings                string // selects what the answers to a file's statements can depend on
+	levelSetting            string // the name of the default isolation level among those
 	recorders               int    // how many scratch databases record tapes at once
 	untransactional         string // selects the tables whose writes others see at once; empty if CREATE TABLE makes none
 
@@ -47,8 +48,8 @@ type dialect struct {
 	waits func(ctx context.Context, l *link, ids []int64) (map[int64]block, error)
 }
 
-// dialer connects to a database, or to none in particular if the name is empty.
-type dialer func(ctx context.Context, database string) (conn, error)
+// dialer connects to a database, or to none in particular if the name is empty. For matched, see [Config.Matched].
+type dialer func(ctx context.Context, database string, matched bool) (conn, error)
 
 // conn is a driver's connection. It is useless once a context of do has ended.
 type conn interface {
@@ -56,7 +57,7 @@ type conn interface {
 	close()
 }
 
-// part says how much of a statement to send. Only PostgreSQL's protocol separates a statement from its automatic commit.
+// part says how much of a statement to send. If the part before its automatic commit fails, the transaction ends at once.
 type part int
 
 const (
@@ -67,22 +68,23 @@ const (
 
 // link is a connection that another goroutine can close while it is in use.
 type link struct {
-	id     int64
-	closed context.Context
-	end    context.CancelFunc
-	mu     sync.Mutex // held while conn is in use
-	conn   conn
+	id      int64
+	matched bool // see [Config.Matched]
+	closed  context.Context
+	end     context.CancelFunc
+	mu      sync.Mutex // held while conn is in use
+	conn    conn
 }
 
 // open returns a connection that the caller has to close.
-func (s *Server) open(ctx context.Context, database string) (*link, error) {
+func (s *Server) open(ctx context.Context, database string, matched bool) (*link, error) {
 	limited, cancel := context.WithTimeout(ctx, dialLimit)
 	defer cancel()
-	c, err := s.dial(limited, database)
+	c, err := s.dial(limited, database, matched)
 	if err != nil {
 		return nil, errors.Join(limited.Err(), err)
 	}
-	l := &link{conn: c}
+	l := &link{conn: c, matched: matched}
 	l.closed, l.end = context.WithCancel(context.Background())
 	about, err := l.run(ctx, s.dialect.identify)
 	if err == nil {
@@ -104,8 +106,8 @@ var errPooler = fmt.Errorf("%w is behind a connection pooler such as PgBouncer, 
 	"and its locks: use the address of the server itself", ErrServer)
 
 // connect returns a connection that ends with the server at the latest.
-func (s *Server) connect(ctx context.Context, database string) (*link, error) {
-	l, err := s.open(ctx, database)
+func (s *Server) connect(ctx context.Context, database string, matched bool) (*link, error) {
+	l, err := s.open(ctx, database, matched)
 	if err != nil {
 		return nil, s.fail(ctx, err)
 	}

@@ -144,13 +144,11 @@ func (m masks) restore(st simsql.Statement) simsql.Statement {
 	return st
 }
 
-// aboutLastStatement matches a statement whose answer a SET before it would change.
-var aboutLastStatement = regexp.MustCompile(`\b(ROW_COUNT|FOUND_ROWS) \(|^SHOW (WARNINGS|ERRORS)\b`)
-
 // pinClock sets MySQL's NOW() on a connection, before a statement with some outline. All runs begin at the same time, and
 // each input moves the clock by the tape's tick. Otherwise a second could end within one run only.
 func (r *recorder) pinClock(l *link, outline string) {
-	if r.masks.needed && r.db.dialect.store == "mysql" && !aboutLastStatement.MatchString(outline) {
+	changesAnswer := sqltext.AsksAboutPrevious.MatchString(outline) || strings.Contains(outline, "FOUND_ROWS (")
+	if r.masks.needed && r.db.dialect.store == "mysql" && !changesAnswer {
 		now := r.db.server.connected.Truncate(time.Second).Add(time.Duration(r.applied) * r.tick)
 		r.db.run(l, fmt.Sprintf("SET timestamp = %d.%06d", now.Unix(), now.Nanosecond()/int(time.Microsecond)))
 	}

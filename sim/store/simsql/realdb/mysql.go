@@ -36,8 +36,9 @@ var mySQL = dialect{
 	drop:   "DROP DATABASE IF EXISTS %s",
 	kills:  "SELECT CONCAT('KILL ', id) FROM information_schema.processlist WHERE db = '%s'",
 	settings: `SHOW VARIABLES WHERE variable_name REGEXP 'collation|time_zone|^(sql_mode|default_storage_engine|optimizer_switch|` +
-		`explicit_defaults_for_timestamp|lower_case_table_names|foreign_key_checks|auto_increment_.*|` +
+		`explicit_defaults_for_timestamp|lower_case_table_names|foreign_key_checks|auto_increment_.*|(tx|transaction)_isolation|` +
 		`innodb_(snapshot_isolation|autoinc_lock_mode|rollback_on_timeout|deadlock_detect))$'`,
+	levelSetting:    "transaction_isolation",
 	recorders:       1, // named locks belong to the whole server, and a routine can take one unnoticed
 	untransactional: "SELECT 1 FROM information_schema.tables WHERE table_schema = database() AND engine <> 'InnoDB'",
 
@@ -46,9 +47,10 @@ var mySQL = dialect{
 	columns: "SELECT table_name, CONCAT('`', REPLACE(table_name, '`', '``'), '`'), CONCAT('`', REPLACE(column_name, '`', '``'), '`'), " +
 		"column_key = 'PRI' FROM information_schema.columns WHERE table_schema = database() ORDER BY table_name, ordinal_position",
 
-	begin:  "SET SESSION TRANSACTION ISOLATION LEVEL %s",
-	level:  "repeatable read",
-	reset:  []string{"ROLLBACK", unpinClock, "SELECT RELEASE_ALL_LOCKS(), LAST_INSERT_ID(0)"}, // DO would keep FOUND_ROWS()
+	begin: "SET SESSION TRANSACTION ISOLATION LEVEL %s",
+	level: "repeatable read",
+	// DO in place of SELECT would keep FOUND_ROWS().
+	reset:  []string{"ROLLBACK", unpinClock + ", autocommit = 1", "SELECT RELEASE_ALL_LOCKS(), LAST_INSERT_ID(0)"},
 	cancel: "KILL QUERY %d",
 	// A transaction's thread comes from its table lock, because a row's lock can be listed under another thread that has touched it.
 	waits: func(ctx context.Context, l *link, ids []int64) (map[int64]block, error) {
@@ -70,6 +72,7 @@ var mySQL = dialect{
 var mariaDB = func() dialect {
 	d := mySQL
 	d.product, d.grantWaits, d.waits = "MariaDB", "GRANT PROCESS ON *.* TO %s", mariaDBWaits
+	d.levelSetting = "tx_isolation" // the other name needs version 11.1
 	return d
 }()
 
@@ -104,9 +107,9 @@ func mysqlDialer(a lock.Address, _ string) (dialer, error) {
 	if err := cmp.Or(errHost, a.Params.Err()); err != nil {
 		return nil, aboutURL(a.Redact(err))
 	}
-	return func(ctx context.Context, database string) (conn, error) {
+	return func(ctx context.Context, database string, matched bool) (conn, error) {
 		cfg := base.Clone()
-		cfg.DBName = database
+		cfg.DBName, cfg.ClientFoundRows = database, matched
 		connector, _ := mysql.NewConnector(cfg) // it has accepted base
 		c := mysqlConn{pool: sql.OpenDB(connector)}
 		var err error
@@ -126,9 +129,30 @@ func (c mysqlConn) close() { _, _ = c.conn.Close(), c.pool.Close() } // the sock
 
 var changesRows = regexp.MustCompile(`^(INSERT|UPDATE|DELETE|REPLACE)\b|^WITH .* \) (UPDATE|DELETE)\b`)
 
-// do sends texts as parameters, and other arguments as literals. As a parameter, a decimal would travel as a text,
+// do holds a commit back by turning autocommit off. Turning it on again commits.
+func (c mysqlConn) do(ctx context.Context, st simsql.Statement, p part) simsql.Answer {
+	setAutocommit := func(value string) simsql.Answer {
+		return c.send(ctx, simsql.Statement{Text: "SET autocommit = " + value})
+	}
+	switch p {
+	case whole:
+		return c.send(ctx, st)
+	case onlyCommit:
+		return setAutocommit("1")
+	}
+	if a := setAutocommit("0"); a.Err != nil {
+		return a
+	}
+	a := c.send(ctx, st)
+	if a.Err != nil {
+		a.Err = cmp.Or(setAutocommit("1").Err, a.Err)
+	}
+	return a
+}
+
+// send sends texts as parameters, and other arguments as literals. As a parameter, a decimal would travel as a text,
 // and an integer would give a sum with a decimal 30 digits after the point.
-func (c mysqlConn) do(ctx context.Context, st simsql.Statement, _ part) simsql.Answer {
+func (c mysqlConn) send(ctx context.Context, st simsql.Statement) simsql.Answer {
 	var args []any
 	text := sqltext.Replace(st.Text, true, func(n int) string {
 		if _, isText := st.Args[n].(string); !isText {

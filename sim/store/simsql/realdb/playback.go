@@ -4,9 +4,11 @@ import (
 	"context"
 	"database/sql/driver"
 	"errors"
+	"fmt"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 )
 
 // playback is the database of a run that plays a tape. It is not safe for concurrent use.
@@ -30,7 +32,7 @@ type playback struct {
 // play returns a database that already has the tables and rows of cfg.File.
 func (t *Tape) play(ctx context.Context, cfg Config) (simsql.Database, error) {
 	p := &playback{ctx: ctx, cfg: cfg, tape: t, timers: map[int]func(){}}
-	key := cfg.Isolation + " " + cfg.File.key()
+	key := fmt.Sprint(cfg.Isolation, cfg.Matched, cfg.File.key())
 	p.track = t.track(key)
 	if p.track == nil {
 		var err error
@@ -185,6 +187,9 @@ func (s *playedSession) Do(st simsql.Statement, done func(simsql.Answer)) {
 	p := s.playback
 	if s.number == unused {
 		s.number, p.sessions = len(p.sessions), append(p.sessions, s)
+	}
+	if s.State().State != "" || p.track.simple && !writes.MatchString(sqltext.Outline(st.Text)) {
+		st.Hold = false // it would have no effect, so the runs with and without it can share this frame
 	}
 	s.done = done
 	p.take(input{sendStatement, s.number, st})

@@ -40,7 +40,8 @@ var postgres = dialect{
 	settings: `SELECT name, setting FROM pg_settings WHERE context = 'user' AND name <> 'application_name'
 		UNION SELECT '', to_jsonb(d)::text FROM pg_database d WHERE datname = 'template0'
 		UNION SELECT 'user', to_jsonb(r)::text FROM pg_roles r WHERE rolname = current_user ORDER BY 1`,
-	recorders: 2,
+	levelSetting: "default_transaction_isolation",
+	recorders:    2,
 
 	identify: "SELECT pg_backend_pid(), current_database()",
 	observe:  []string{"SET row_security = off"}, // a query then fails if a policy would hide rows from it
@@ -100,7 +101,7 @@ func postgresDialer(a lock.Address, rawURL string) (dialer, error) {
 		"application_name": "lockstep", "client_encoding": "UTF8", "synchronous_commit": "off", "client_min_messages": "error",
 		"lock_timeout": "0", "statement_timeout": "0", "idle_in_transaction_session_timeout": "0",
 	})
-	return func(ctx context.Context, database string) (conn, error) {
+	return func(ctx context.Context, database string, _ bool) (conn, error) {
 		cfg := base.Copy()
 		if database != "" {
 			cfg.Database = database

@@ -51,7 +51,7 @@ func (t *Tape) newRecorder(ctx context.Context, cfg Config) (*recorder, error) {
 	r := &recorder{file: cfg.File, masks: newMasks(cfg.File), tick: t.tick, applied: 1}
 	var err error
 	r.db, err = s.Open(ctx, Config{
-		Isolation: cfg.Isolation, After: r.startTimer, Unsure: r.doubt,
+		Isolation: cfg.Isolation, Matched: cfg.Matched, After: r.startTimer, Unsure: r.doubt,
 		Outside: func(f func()) { f() }, Fail: func(error) {}, // the playback does both
 	})
 	if err != nil {
@@ -205,9 +205,6 @@ func (r *recorder) send(number int, st simsql.Statement) {
 		r.doubtClock()
 	}
 	s := r.sessions[number]
-	if s.hidesRace(st) {
-		r.db.note(trace.NewFact("unsure-autocommit", sqltext.Printable(simsql.OneLine(st.Text))))
-	}
 	r.pinClock(s.link, sqltext.Outline(st.Text))
 	s.Do(r.masks.restore(st), func(a simsql.Answer) { r.answered(number, st, a) })
 }

@@ -23,7 +23,7 @@ func (s *Server) create(ctx context.Context) (*scratch, error) {
 	if err != nil {
 		return nil, err
 	}
-	observer, err := s.connect(ctx, name)
+	observer, err := s.connect(ctx, name, false)
 	if err == nil {
 		_, err = observer.run(ctx, s.dialect.observe...)
 	}

@@ -51,6 +51,7 @@ type Server struct {
 	connected time.Time
 	product   string        // see [Server.Product]
 	settings  string        // see [Server.Settings]
+	level     string        // see [Server.Level]
 	recorders chan struct{} // has an element for each [recorder] that is open
 
 	creating sync.Mutex // held while a database is created, and while all are dropped
@@ -106,7 +107,7 @@ func Connect(ctx context.Context, url string) (*Server, error) {
 }
 
 func (s *Server) start(ctx context.Context) (err error) {
-	if s.admin, err = s.connect(ctx, ""); err != nil {
+	if s.admin, err = s.connect(ctx, "", false); err != nil {
 		return err
 	}
 	about, err := s.admin.run(ctx, fmt.Sprintf(s.dialect.introduce, s.owner))
@@ -124,6 +125,11 @@ func (s *Server) start(ctx context.Context) (err error) {
 		return s.fail(ctx, err)
 	}
 	s.settings = fmt.Sprintf("%.16x", sha256.Sum256(fmt.Append(nil, about[0][1], settings)))
+	for _, row := range settings {
+		if row[0] == s.dialect.levelSetting {
+			s.level = strings.ToLower(strings.ReplaceAll(fmt.Sprint(row[1]), " ", "-"))
+		}
+	}
 	if s.dialect == &mySQL && about[0][2] != int64(1) {
 		return fmt.Errorf("%w must run with performance_schema=ON, which shows who waits", ErrServer)
 	}
@@ -167,6 +173,10 @@ func (s *Server) Product() string { return s.product }
 // Settings returns a digest of the server's version, and of the settings on which its answers can depend, such as the
 // collation and the time zone.
 func (s *Server) Settings() string { return s.settings }
+
+// Level returns the isolation level that the server gives a new connection of the URL, spelled as in [Config.Isolation].
+// No run uses it.
+func (s *Server) Level() string { return s.level }
 
 // Leftovers names the scratch databases that killed processes have left, and how to drop them. It is
 // empty if there are none.
@@ -230,7 +240,7 @@ func (s *Server) Close() error {
 		return nil
 	}
 	ctx := context.Background()
-	l, err := s.open(ctx, "")
+	l, err := s.open(ctx, "", false)
 	if err == nil {
 		defer l.close()
 		created = slices.DeleteFunc(created, func(name string) bool {

@@ -22,11 +22,13 @@ type session struct {
 	db            *DB
 	open, aborted bool // its transaction
 	// configured means that it may have run a statement whose effect may outlast a transaction, such as SET.
-	configured bool
-	spoilt     bool  // a later session on its connection could notice what it has run
-	began      int64 // the version of the data at the start of its transaction
-	changed    bool  // its transaction may have changed data
-	cancelled  bool  // a virtual timer has ended its last statement
+	configured  bool
+	spoilt      bool     // a later session on its connection could notice what it has run
+	began       int64    // the version of the data at the start of its transaction
+	changed     bool     // its transaction may have changed data
+	cancelled   bool     // a virtual timer has ended its last statement
+	locksTables bool     // it is under MySQL's LOCK TABLES
+	held        *request // the write whose commit is held back, or nil
 	// sets holds the last SET statement for each of MariaDB's timeouts, as an outline with values.
 	sets map[string]string
 
@@ -35,17 +37,19 @@ type session struct {
 
 // request is a statement that has been sent.
 type request struct {
-	statement simsql.Statement
-	part      part
-	done      func(simsql.Answer)
-	reply     chan simsql.Answer
-	answer    *simsql.Answer // once it has been taken from reply
-	block     block          // what it waits for
-	limits    limits
-	result    simsql.Answer // of the part before its commit
-	timers    []func()      // cancel those of its current wait
-	deadline  func()        // cancels its statement_timeout
-	overdue   bool          // the server has yet to resolve the cycle in which it waits
+	statement  simsql.Statement
+	part       part
+	autocommit simsql.Autocommit // if it succeeds
+	done       func(simsql.Answer)
+	reply      chan simsql.Answer
+	answer     *simsql.Answer // once it has been taken from reply
+	block      block          // what it waits for
+	limits     limits
+	result     simsql.Answer // of the part before its commit
+	timers     []func()      // cancel those of its current wait
+	deadline   func()        // cancels its statement_timeout
+	limited    bool          // a timeout can end its wait
+	overdue    bool          // the server has yet to resolve the cycle in which it waits
 }
 
 var _ simsql.Observed = (*session)(nil)
@@ -53,11 +57,12 @@ var _ simsql.Observed = (*session)(nil)
 // Open implements simsql.Engine.
 func (db *DB) Open() (simsql.Session, error) {
 	s := &session{db: db, sets: map[string]string{}}
-	if last := len(db.idle) - 1; last >= 0 {
-		s.link, db.idle = db.idle[last], db.idle[:last]
+	if i := slices.IndexFunc(db.idle, func(l *link) bool { return l.matched == db.cfg.Matched }); i >= 0 {
+		s.link = db.idle[i]
+		db.idle = slices.Delete(db.idle, i, i+1)
 	} else {
 		var err error
-		db.cfg.Outside(func() { s.link, err = db.server.connect(db.ctx, db.name) })
+		db.cfg.Outside(func() { s.link, err = db.server.connect(db.ctx, db.name, db.cfg.Matched) })
 		if err != nil {
 			db.ok(err)
 			return nil, db.failure
@@ -74,14 +79,10 @@ var (
 	// ordinary matches those that change no table's definition, and commit nothing within a transaction.
 	ordinary = regexp.MustCompile(`^(SELECT|INSERT|UPDATE|DELETE|REPLACE|MERGE|WITH|SHOW|SAVEPOINT|RELEASE|ROLLBACK)\b`)
 	writes   = regexp.MustCompile(`^(INSERT|UPDATE|DELETE|REPLACE|MERGE|WITH|CALL)\b`)
-	// namesWrite tells a WITH that writes from one that only reads.
-	namesWrite = regexp.MustCompile(`\b(INSERT|UPDATE|DELETE|REPLACE|MERGE)\b`)
-	// readsOtherRows matches the writes that have a subquery or a second table.
-	readsOtherRows = regexp.MustCompile(`\b(SELECT|JOIN|USING)\b|^(WITH .*)?UPDATE (.* FROM |[^=]* , )|^DELETE .* FROM [^=(]* , `)
 	// configures matches the ordinary ones that change the session.
 	configures = regexp.MustCompile(`\bSET_CONFIG \(|@`)
-	// commitsImplicitly matches those that end a transaction on MySQL, unless they are about a temporary table.
-	commitsImplicitly = regexp.MustCompile(`^(LOCK|TRUNCATE|ALTER|CREATE|DROP)\b`)
+	// commitsImplicitly matches those besides LOCK that end a transaction on MySQL, unless they are about a temporary table.
+	commitsImplicitly = regexp.MustCompile(`^(TRUNCATE|ALTER|CREATE|DROP)\b`)
 	temporary         = regexp.MustCompile(`^\w+ (OR REPLACE )?TEMPORARY TABLE\b`)
 	showsErrors       = regexp.MustCompile(`^SHOW (WARNINGS|ERRORS)\b`)
 )
@@ -100,8 +101,14 @@ func (s *session) Do(st simsql.Statement, done func(simsql.Answer)) {
 	}
 	db.guard(outline)
 	db.noteVolatile(st)
-	r := &request{statement: st, done: done, limits: s.limitsFor(st)}
-	if s.writesAlone(st) && db.dialect == &postgres {
+	r := &request{statement: st, done: done, limits: s.limitsFor(st), autocommit: s.autocommitOf(st)}
+	switch {
+	case s.held != nil:
+		r.part, r.limits, r.result = onlyCommit, s.held.limits, simsql.Answer{Affected: simsql.NoCount}
+		s.held = nil
+	case r.autocommit == simsql.Held:
+		r.part = beforeCommit
+	case r.autocommit != 0 && db.dialect == &postgres:
 		r.part = beforeCommit // if it committed at once after a wait, nobody could see what the commit before it has left
 	}
 	s.cancelled = false
@@ -115,20 +122,6 @@ func (s *session) Do(st simsql.Statement, done func(simsql.Answer)) {
 
 func controls(outline string) bool {
 	return sqltext.Begins.MatchString(outline) || sqltext.Ends.MatchString(outline)
-}
-
-// writesAlone reports whether a statement may change rows in a transaction of its own.
-func (s *session) writesAlone(st simsql.Statement) bool {
-	outline := sqltext.Outline(st.Text)
-	return !s.open && (writes.MatchString(outline) || strings.HasPrefix(outline, "SELECT ") && len(s.db.file.called(st.Text)) > 0)
-}
-
-// hidesRace reports whether a statement may read other rows than it writes, in a transaction of its own. In an
-// application another client can run between that read and the commit, but in a run it cannot.
-func (s *session) hidesRace(st simsql.Statement) bool {
-	f, outline := &s.db.file, sqltext.Outline(st.Text)
-	readsAndWrites := namesWrite.MatchString(outline) && (readsOtherRows.MatchString(outline) || f.triggers)
-	return s.writesAlone(st) && (readsAndWrites || len(f.called(st.Text)) > 0)
 }
 
 func (s *session) send(r *request) {
@@ -155,11 +148,19 @@ func (s *session) finish() {
 	committed := s.hasCommitted() || s.open && s.changed && a.Err == nil && strings.HasPrefix(outline, "COMMIT")
 	s.forget()
 	switch {
-	case a.Err == nil && r.part == beforeCommit:
-		s.send(&request{statement: r.statement, part: onlyCommit, limits: r.limits, result: a, done: r.done})
+	case a.Err != nil:
+	case r.autocommit == simsql.Held:
+		s.held = r
+	case r.part == beforeCommit:
+		s.send(&request{
+			statement: r.statement, part: onlyCommit, autocommit: r.autocommit, limits: r.limits, result: a, done: r.done,
+		})
 		return
-	case a.Err == nil && r.part == onlyCommit:
+	case r.part == onlyCommit:
 		a = r.result
+	}
+	if a.Err == nil || r.autocommit == simsql.Inseparable {
+		a.Autocommit = r.autocommit
 	}
 	switch {
 	case db.file.isMistake(r.statement.Text, a.Err):
@@ -207,10 +208,16 @@ func (db *DB) advance(committed bool) {
 func (s *session) follow(outline string, err error) {
 	pg, isPostgres := s.conn.(postgresConn)
 	switch {
+	case s.held != nil:
+		s.open = true
 	case isPostgres:
 		s.open, s.aborted = pg.TxStatus() != 'I', pg.TxStatus() == 'E'
 	case err == nil && sqltext.Begins.MatchString(outline):
-		s.open = true
+		s.open, s.locksTables = true, false
+	case strings.HasPrefix(outline, "LOCK "):
+		s.open, s.locksTables = false, err == nil
+	case strings.HasPrefix(outline, "UNLOCK "):
+		s.locksTables = false
 	case sqltext.Ends.MatchString(outline), isMySQL(err, mysqlDeadlock, mariaDBConflict):
 		s.open = false
 	case commitsImplicitly.MatchString(outline) && !temporary.MatchString(outline):
@@ -310,6 +317,7 @@ func (s *session) State() (out simsql.SessionState) {
 		if s.block.kind == advisory {
 			out.Wait(simsql.OwnLock(s.db.dialect.store == "mysql"))
 		}
+		out.Limited = s.limited
 		for _, o := range s.db.blockers(s.block) {
 			out.For = append(out.For, o)
 		}

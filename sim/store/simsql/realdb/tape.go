@@ -60,7 +60,7 @@ func (f File) key() string {
 
 func keyOf(st simsql.Statement) string { return fmt.Sprintf("%s %#v", st.Text, st.Args) }
 
-// track is the part of a tape for one [File] and isolation level.
+// track is the part of a tape for one [File], isolation level and way of counting rows.
 type track struct {
 	traits
 	start  *frame            // creates the tables
@@ -96,7 +96,9 @@ type input struct {
 	statement simsql.Statement
 }
 
-func (in input) key() string { return fmt.Sprint(in.kind, in.number, keyOf(in.statement)) }
+func (in input) key() string {
+	return fmt.Sprint(in.kind, in.number, in.statement.Hold, keyOf(in.statement))
+}
 
 type outputKind int
 

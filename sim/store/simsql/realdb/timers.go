@@ -112,6 +112,7 @@ func (s *session) startTimers() {
 	case s.db.dialect == &postgres:
 		s.limitRoutines()
 		if s.deadline == nil && s.limits.statement > 0 {
+			s.limited = true
 			s.deadline = s.db.cfg.After(s.limits.statement, func() { s.endWait(simsql.Answer{Err: errCancelled}) })
 		}
 		s.after(s.limits.lock, simsql.Answer{Err: errPostgresTimeout})
@@ -160,6 +161,7 @@ func (s *session) checkDeadlock() {
 // after ends the wait with an answer after d, unless d is not positive.
 func (s *session) after(d time.Duration, instead simsql.Answer) {
 	if d > 0 {
+		s.limited = true
 		s.timers = append(s.timers, s.db.cfg.After(d, func() { s.endWait(instead) }))
 	}
 }

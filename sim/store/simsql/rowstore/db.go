@@ -36,6 +36,9 @@ type Config struct {
 	// Isolation is "read-committed" or "repeatable-read". Empty means the database's default: the
 	// first on PostgreSQL, and the second on InnoDB.
 	Isolation string
+	// Matched makes InnoDB count the rows that an UPDATE finds, and not only those that it changes, as it does for
+	// a driver that sets CLIENT_FOUND_ROWS.
+	Matched bool
 	// Exact is for SQL that the model was not written for. It takes a smaller language, checks types, and
 	// refuses any statement whose answer or wait may differ on a real server.
 	Exact bool

@@ -23,6 +23,7 @@ type running struct {
 	mark     int   // how many changes the transaction had before
 	snapshot int64 // what its reads see
 	trusted  bool  // see [simsql.Statement.Trusted]
+	hold     bool  // see [simsql.Statement.Hold]
 	done     func(simsql.Answer)
 
 	answer  simsql.Answer
@@ -87,7 +88,7 @@ func inexact(instead, why string) error {
 
 // start executes a statement until it answers or waits.
 func (db *DB) start(s *session, sent simsql.Statement, done func(simsql.Answer)) {
-	r := &running{db: db, session: s, tx: s.tx, snapshot: db.commits, trusted: sent.Trusted, done: done}
+	r := &running{db: db, session: s, tx: s.tx, snapshot: db.commits, trusted: sent.Trusted, hold: sent.Hold, done: done}
 	if s.tx != nil {
 		r.mark = len(s.tx.undo)
 	}
@@ -112,12 +113,25 @@ func (db *DB) resume(r *running) {
 	case r.answer.Err != nil:
 		r.undoFailed()
 	case !r.tx.explicit:
-		db.commit(r.tx)
+		r.autocommit()
 	}
 	r.session.startIdling()
 	r.session.giveBack()
 	r.done(r.answer)
 	db.wake()
+}
+
+// autocommit ends a statement that has succeeded outside a transaction. A write that is held leaves its session in one.
+func (r *running) autocommit() {
+	switch {
+	case r.answer.Query:
+		r.db.commit(r.tx)
+	case r.hold:
+		r.session.tx, r.tx.explicit, r.answer.Autocommit = r.tx, true, simsql.Held
+	default:
+		r.db.commit(r.tx)
+		r.answer.Autocommit = simsql.Committed
+	}
 }
 
 // advance runs a statement until it ends or waits.

@@ -137,7 +137,7 @@ func (s *session) State() simsql.SessionState {
 	if w := s.waiting; w != nil {
 		out.Wait(w.name)
 		out.For = slicex.Map(s.db.blockers(w, simsql.MaxFor+1), func(tx *transaction) simsql.Session { return tx.session })
-		out.FarBack = w.isFarBack()
+		out.FarBack, out.Limited = w.isFarBack(), w.limited
 	}
 	return out
 }

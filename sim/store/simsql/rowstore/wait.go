@@ -30,8 +30,9 @@ type wait struct {
 	// A session lock.
 	wanted *wanted
 
-	cancel []func()
-	err    error // that has ended it
+	limited bool // a timeout can end it
+	cancel  []func()
+	err     error // that has ended it
 }
 
 // await suspends the statement while w is blocked, and reports whether it was. A wait that ends in an error
@@ -160,7 +161,8 @@ func (db *DB) enqueue(w *wait) {
 	if w.wanted != nil {
 		limit = w.wanted.limit
 	}
-	if limit > 0 {
+	w.limited = limit > 0
+	if w.limited {
 		w.cancel = append(w.cancel, db.cfg.After(limit, func() { db.timeOut(w) }))
 	}
 	switch {

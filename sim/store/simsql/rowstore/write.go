@@ -244,7 +244,7 @@ func (r *running) modify() (affected int64) {
 	return affected
 }
 
-// change updates or deletes a locked row. It returns 1, or 0 if InnoDB finds nothing to change.
+// change updates or deletes a locked row. It returns 1, or 0 if InnoDB finds nothing to change and counts only changes.
 func (r *running) change(h hit) int64 {
 	t, values := r.st.table, r.assign(h.values)
 	if r.db.innodb() && compareAll(values, h.values) == 0 {
@@ -252,6 +252,9 @@ func (r *running) change(h hit) int64 {
 		r.unchanged = true
 		if r.tx.snapshot >= 0 && compareAll(h.row.at(r.tx, r.tx.snapshot), values) != 0 {
 			r.tx.touched = append(r.tx.touched, h.row)
+		}
+		if r.db.cfg.Matched {
+			return 1
 		}
 		return 0
 	}

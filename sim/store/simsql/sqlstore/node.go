@@ -73,6 +73,7 @@ type Node struct {
 	own        ledger.Keys // the rules and rows of a scenario's own SQL
 	ownVersion int64       // of the data in own
 	watched    []watchedQuery
+	seen       Seen
 }
 
 // New puts a database behind the network. The engine's clock must be that of
@@ -140,6 +141,7 @@ func (n *Node) execute(c *conn, r *network.Request, s simsql.Statement, w *writi
 		n.settle(&e)
 		if own {
 			noteOwn(&e, r.Op, a)
+			n.seen.noteAnswer(s, a)
 			n.noteOutdated(&e)
 			n.noteMissed(&e, c, r.Op, s, a)
 			noteLocked(&e, c.session, r.Op, s, a)
@@ -161,6 +163,9 @@ func (n *Node) execute(c *conn, r *network.Request, s simsql.Statement, w *writi
 		r.Op.HeldFor = trace.ObjectTransaction // unless the engine says more
 		c.noteDeadline()
 		n.recordWait(c)
+		if own {
+			n.seen.noteWait(s, c.session)
+		}
 	}
 }
 

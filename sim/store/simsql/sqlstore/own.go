@@ -42,6 +42,7 @@ func (n *Node) Connect(proc *kernel.Process) (Conn, error) {
 func (c Conn) Broken() bool { return c.c == nil || c.c.broken }
 
 // Do sends a statement that has a position, and waits for its answer. The error is that of the answer or the connection.
+// If the database holds the statement's commit back, Do asks for it in a second request.
 func (c Conn) Do(s simsql.Statement) (simsql.Answer, error) {
 	if c.Broken() {
 		return simsql.Answer{}, errBroken
@@ -51,7 +52,18 @@ func (c Conn) Do(s simsql.Statement) (simsql.Answer, error) {
 	r := network.NewRequest(verb, simsql.Shown(s), slicex.Map(s.Args, simsql.Value)...)
 	r.Op = ownOp(s, outline)
 	r.Op.Name = verb
-	return c.c.exchange(context.Background(), r, s, []string{verb})
+	a, err := c.c.exchange(context.Background(), r, s, []string{verb})
+	if a.Autocommit != simsql.Held {
+		return a, err
+	}
+	commit := simsql.Statement{Text: "COMMIT", Line: s.Line, Col: s.Col}
+	r = network.NewRequest(simsql.AutocommitCommand, simsql.AutocommitCommand)
+	r.Op = ownOp(commit, commit.Text)
+	r.Op.Name = simsql.AutocommitCommand
+	if failed, err := c.c.exchange(context.Background(), r, commit, []string{commit.Text}); err != nil {
+		return failed, err
+	}
+	return a, nil
 }
 
 // ownOp describes a scenario's own statement. Unlike those of the locks, it is known only by its verb and its table.
@@ -142,6 +154,10 @@ func noteOwn(e *trace.Event, op trace.Op, a simsql.Answer) {
 		e.Effect, e.Reply = trace.EffectRefused, rowsText(a)
 	default:
 		e.Reply = rowsText(a)
+	}
+	if a.Autocommit == simsql.Held {
+		e.Result = new(e.Answer())
+		e.Result.Held = true
 	}
 }
 
