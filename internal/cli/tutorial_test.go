@@ -31,7 +31,7 @@ func TestTutorial(t *testing.T) {
 		{"decision", "run", blocks[9], blocks[10], 0},
 		{"early check", "verify", checkFirst, "got violation no-lost-update\n", 1},
 		{"narration", "play --plain", blocks[11], "A holds the lock.", 0},
-		{"puzzle", "verify", strings.Replace(blocks[12], "moves: freeze", "moves: slow", 1), "no order of these moves breaks guarded\n", 0},
+		{"puzzle", "verify", strings.Replace(blocks[12], "moves: freeze", "moves: slow", 1), "no order of these moves breaks guarded at READ COMMITTED\n", 0},
 		{"mistakes", "run", blocks[13], blocks[14], 2},
 	} {
 		t.Run(tt.name, func(t *testing.T) {

@@ -164,7 +164,7 @@ func TestSolvingProgress_inAPipe(t *testing.T) {
 			progress("bug", positions)
 			time.Sleep(time.Second)
 		}
-		if got := log.String(); strings.Count(got, "\n") != 2 || !strings.Contains(got, "bug, 10 of at most 5,000 positions") {
+		if got := log.String(); strings.Count(got, "\n") != 2 || !strings.Contains(got, "bug, 10 positions so far") {
 			t.Errorf("got %q", got)
 		}
 	})

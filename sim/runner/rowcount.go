@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -59,11 +60,16 @@ const maxListed = 20
 // has gone wrong at a step, and the text lists the statements up to it.
 func NeedsChangedRows(variant string, t *trace.Trace, step int) string {
 	var order []string
+	previous := ""
 	for i := 1; i <= step; i++ {
 		e := t.Event(i)
-		if e.Kind == trace.KindExec && e.Actor == "mysql" {
+		if e.Kind != trace.KindExec || e.Actor != "mysql" {
+			continue
+		}
+		if e.Request().Name != simsql.AutocommitCommand || e.Peer != previous { // else nobody has come before that commit
 			order = append(order, fmt.Sprintf("  %s: %s → %s", e.Peer, e.Text, e.Reply))
 		}
+		previous = e.Peer
 	}
 	if len(order) > maxListed {
 		order = append([]string{"  …"}, order[len(order)-maxListed:]...)

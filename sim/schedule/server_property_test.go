@@ -1,6 +1,7 @@
 package schedule
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -84,6 +85,11 @@ sql CREATE TRIGGER noted BEFORE UPDATE ON t FOR EACH ROW INSERT INTO changes VAL
 		name: "generated ids", only: "mysql", merges: true, lines: "sql CREATE TABLE log (id INT AUTO_INCREMENT PRIMARY KEY, who INT)",
 		read: "SELECT max(id) FROM log", write: "INSERT INTO log (who) VALUES (WHO)",
 	},
+	{name: "lone writes", merges: true, second: "x = UPDATE t SET n = 1 WHERE id = 1 AND n = 0; x = SELECT sum(n) FROM t; UPDATE t SET n = $x WHERE id = 2"},
+	{
+		name: "lone write of a time", merges: true, lines: "sql CREATE TABLE log (who INT, at TIMESTAMP(6) DEFAULT CURRENT_TIMESTAMP(6))",
+		write: "INSERT INTO log (who) VALUES (1)", second: "INSERT INTO log (who) VALUES (2); x = SELECT who FROM log ORDER BY at DESC LIMIT 1",
+	},
 	{ // the first answer does not show when the snapshot was taken
 		name: "hidden snapshot", merges: true, lines: "param isolation=repeatable-read",
 		second: "BEGIN; SELECT 0 FROM t; x = SELECT n FROM t WHERE id = 1",
@@ -160,7 +166,11 @@ func testHistories(t *testing.T, url string) {
 			}
 			text := randomSQLFile(server.Store(), f, rand.New(rand.NewPCG(*randomSeed+round, uint64(i))))
 			t.Run(fmt.Sprint(f.name, " ", *randomSeed+round), func(t *testing.T) {
-				saved, onBoth := checkHistories(t, server, text)
+				saved, onBoth := checkHistories(t, server, text, false)
+				if !strings.Contains(text, "client B: "+cmp.Or(f.begin, "BEGIN")) {
+					more, _ := checkHistories(t, server, text, true)
+					saved += more
+				}
 				if saved > 0 && !f.merges {
 					t.Errorf("%d positions are merged", saved)
 				}
@@ -181,13 +191,14 @@ func testHistories(t *testing.T, url string) {
 }
 
 // checkHistories returns how many positions merging has saved, and whether the built-in database can run the file.
-func checkHistories(t *testing.T, server *realdb.Server, text string) (saved int, onBoth bool) {
+// For split, see [Board.splitting].
+func checkHistories(t *testing.T, server *realdb.Server, text string, split bool) (saved int, onBoth bool) {
 	graphOf := func(text string, tape *realdb.Tape) (*search, puzzle.Graph, error) {
 		boards, err := ownBoards(parse(t, text))
 		if err != nil {
 			t.Fatal(err, "\n", text)
 		}
-		boards[0].tape = tape
+		boards[0].tape, boards[0].split = tape, split
 		s := &search{Board: boards[0], limit: MaxPositions}
 		g, err := s.runForGraph(t.Context())
 		return s, g, err

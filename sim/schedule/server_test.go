@@ -92,6 +92,7 @@ func TestOnServer_mariaDB(t *testing.T) { testOnMySQL(t, realserver.MariaDB(t).U
 func testOnMySQL(t *testing.T, url string) {
 	ctx, _ := connect(t, url)
 	testVerdictsOn(ctx, t, "mysql", "UUID()", "NOW(6)", "RAND()")
+	testSharedVerdicts(ctx, t, "mysql")
 	t.Run("one second", func(t *testing.T) {
 		_, err := Solver{}.Solve(ctx, parse(t, jobs("mysql", "n = UPDATE jobs SET changed = NOW(); if n = 1 INSERT INTO runs VALUES (1)")))
 		if err == nil || OtherSearchMayPass(ctx, err) || !strings.Contains(err.Error(), "only while NOW() stays within one second") {
@@ -142,7 +143,7 @@ func testVerdictsOn(ctx context.Context, t *testing.T, store, uuid, now, random 
 		"read times compared by the client": {
 			stamp + "a = SELECT changed FROM jobs; b = SELECT changed FROM jobs; if a != $b stop; " + claim, "compares times",
 		},
-		"race within a statement":    {ifAbsent, "between BEGIN and COMMIT"},
+		"race within a statement":    {ifAbsent, map[string]string{"postgres": "fix false abab", "mysql": holds}[store]},
 		"that race in a transaction": {"BEGIN; " + ifAbsent + "; COMMIT", map[string]string{"postgres": "fix false aabbab", "mysql": holds}[store]},
 		"missing COMMIT":             {"BEGIN; " + claim, "never commits a change"},
 		"write never runs":           {"n = UPDATE jobs SET taken = 1 WHERE taken = 7" + run, "never commits a change"},

@@ -59,7 +59,9 @@ func (s *sightings) addPosition(p *position) {
 	if s.inseparable.Text == "" {
 		s.inseparable = seen.Inseparable
 	}
-	s.limitedWait = cmp.Or(s.limitedWait, seen.LimitedWait.Line)
+	if !p.board.split { // a wait for an automatic commit is too short for any timeout
+		s.limitedWait = cmp.Or(s.limitedWait, seen.LimitedWait.Line)
+	}
 	for e, d := range p.record.events {
 		if e.Kind == trace.KindReturn && d.requests > 0 && d.IsSQL() && d.Step != &rollback {
 			s.addOutcome(e, d)

@@ -49,6 +49,7 @@ type move struct {
 // script is a schema with moves, and what the model has made of each.
 type script struct {
 	level   string
+	matched bool // see [rowstore.Config.Matched]
 	schema  []string
 	moves   []move
 	results []string
@@ -61,6 +62,7 @@ type player struct {
 	db    simsql.Database
 	timed bool // the last column of t is at
 	err   error
+	held  []string // the sessions whose next statement has to be COMMIT
 }
 
 func (p *player) prepare(schema []string) {
@@ -84,7 +86,11 @@ func (p *player) play(m move) string {
 		p.sessions[m.session].Close()
 	default:
 		p.waiting = append(p.waiting, m.session)
+		p.held = slices.DeleteFunc(p.held, func(n string) bool { return n == m.session })
 		p.sessions[m.session].Do(m.statement, func(a simsql.Answer) {
+			if a.Autocommit == simsql.Held {
+				p.held, p.answers = append(p.held, m.session), append(p.answers, m.session+" is held")
+			}
 			p.waiting = slices.DeleteFunc(p.waiting, func(n string) bool { return n == m.session })
 			p.answers = append(p.answers, m.session+": "+p.describe(m.statement, a))
 		})
@@ -125,28 +131,32 @@ func (p *player) committed() string {
 	return fmt.Sprint(slices.Sorted(slices.Values(slicex.Map(rows, show))))
 }
 
-// newScript draws the nth script, in an order that the model's waits allow.
+// newScript draws the nth script, in an order that the model's waits allow. A third of the scripts hold back the
+// commits of their writes outside transactions, and a fifth count matched rows.
 func newScript(kind dialect.Kind, n int) *script {
 	g := &generator{Rand: rand.New(rand.NewPCG(*scriptSeed, uint64(n))), mysql: kind == innodb, money: hasMoney(n)}
 	s := &script{level: []string{"read-committed", "repeatable-read"}[n%2], schema: g.schema()}
+	s.matched = kind == innodb && n%5 == 0
 	todo := map[string][]simsql.Statement{}
 	for _, name := range []string{"A", "B", "C"}[:2+n/2%2] {
 		todo[name] = g.session()
 	}
 	p := &player{}
-	p.db = rowstore.New(rowstore.Config{Kind: kind, After: p.after, Isolation: s.level, Exact: true})
+	p.db = rowstore.New(rowstore.Config{Kind: kind, After: p.after, Isolation: s.level, Matched: s.matched, Exact: true})
 	defer p.db.Close()
 	p.prepare(s.schema)
 	for idle := 0; p.err == nil && idle < 3; {
 		ready := slicex.Filter(slices.Sorted(maps.Keys(todo)), func(name string) bool {
-			return len(todo[name]) > 0 && !slices.Contains(p.waiting, name)
+			return (len(todo[name]) > 0 || slices.Contains(p.held, name)) && !slices.Contains(p.waiting, name)
 		})
 		var m move
 		if len(ready) == 0 || len(p.waiting) > 0 && g.IntN(30) == 0 {
 			idle++
+		} else if m.session = pick(g, ready...); slices.Contains(p.held, m.session) {
+			m.statement = simsql.Statement{Text: "COMMIT", Line: 1}
 		} else {
-			m.session = pick(g, ready...)
 			m.statement, todo[m.session] = todo[m.session][0], todo[m.session][1:]
+			m.statement.Hold = n%3 == 0
 		}
 		s.moves, s.results = append(s.moves, m), append(s.results, p.play(m))
 	}
@@ -158,7 +168,7 @@ func newScript(kind dialect.Kind, n int) *script {
 func (s *script) replay(t *testing.T, server *realdb.Server) (results []string) {
 	p := &player{}
 	db, err := server.Open(t.Context(), realdb.Config{
-		Isolation: s.level, After: p.after, Outside: func(f func()) { f() },
+		Isolation: s.level, Matched: s.matched, After: p.after, Outside: func(f func()) { f() },
 		Fail: func(err error) { p.err = err }, Unsure: func(trace.Fact) {},
 	})
 	if err != nil {
@@ -183,7 +193,7 @@ func (s *script) replay(t *testing.T, server *realdb.Server) (results []string) 
 }
 
 func (s *script) report(results []string) string {
-	lines := append([]string{s.level}, s.schema...)
+	lines := append([]string{fmt.Sprint(s.level, ", matched rows: ", s.matched)}, s.schema...)
 	for i, result := range results {
 		if i < len(s.moves) {
 			result = fmt.Sprintf("%s %s -> %s", s.moves[i].session, simsql.Shown(s.moves[i].statement), result)
@@ -242,7 +252,7 @@ func compareScripts(t *testing.T, kind dialect.Kind, url string) {
 		}
 	}()
 	compareFixedScripts(t, kind, server)
-	counts, waits := map[string]int{}, 0
+	counts, waits, held := map[string]int{}, 0, 0
 	for n := range *scripts {
 		s := newScript(kind, n)
 		verdict := s.judge(t, server)
@@ -250,10 +260,13 @@ func compareScripts(t *testing.T, kind dialect.Kind, url string) {
 		if verdict == agrees && strings.Contains(fmt.Sprint(s.results), "waits") {
 			waits++
 		}
+		if verdict == agrees && strings.Contains(fmt.Sprint(s.results), "is held") {
+			held++
+		}
 	}
-	t.Logf("seed %d, %d scripts: %v; %d of those that agree have a wait", *scriptSeed, *scripts, counts, waits)
-	if waits < *scripts/10 {
-		t.Error("too few scripts have a wait")
+	t.Logf("seed %d, %d scripts: %v; %d of those that agree have a wait, and %d a held commit", *scriptSeed, *scripts, counts, waits, held)
+	if waits < *scripts/10 || held < *scripts/20 {
+		t.Error("too few scripts have a wait or a held commit")
 	}
 }
 
