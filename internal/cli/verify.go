@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/schedule"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
@@ -239,9 +240,9 @@ func (v *verification) unusable(ctx context.Context, name string, err error) err
 		return err
 	}
 	v.invalid++
-	reasons := []error{err}
-	if joined, ok := err.(interface{ Unwrap() []error }); ok { // one for each variant that a puzzle refuses
-		reasons = joined.Unwrap()
+	reasons, several := errors.AsType[schedule.Refusals](err)
+	if !several {
+		reasons = []error{err}
 	}
 	for _, reason := range reasons {
 		v.Complain(reason)

@@ -30,6 +30,15 @@ type Solver struct {
 	Judged func(SolvedVariant)
 }
 
+// Refusals is the error of a search with [Solver.Judged]. It has one for each variant without a verdict.
+type Refusals []error
+
+// Error returns the text of each refusal, on lines of its own.
+func (r Refusals) Error() string { return errors.Join(r...).Error() }
+
+// Unwrap returns the refusals.
+func (r Refusals) Unwrap() []error { return r }
+
 // Solution is the puzzle of a user's file. Its first board is the first variant that breaks the goal's rule, and
 // the other variants follow in the file's order.
 type Solution struct {
@@ -137,7 +146,7 @@ func (g graphs) board(variant int, b *Board) *Board {
 func (s solving) searchAll(ctx context.Context, variants []SolvedVariant) (found graphs, err error) {
 	defer garbage.CollectRarely(searchMemory)()
 	var wins []string
-	var refusals []error
+	var refusals Refusals
 	for _, v := range variants {
 		verdict, err := s.judge(ctx, v)
 		if isFatal(ctx, err) || err != nil && s.Judged == nil {
@@ -155,8 +164,11 @@ func (s solving) searchAll(ctx context.Context, variants []SolvedVariant) (found
 		found.Graphs, found.Split = append(found.Graphs, verdict.graph), append(found.Split, verdict.split)
 		found.Remarks = append(found.Remarks, v.Remarks)
 	}
-	if refusals != nil || found.Extra == "" && !s.quick {
-		return found, errors.Join(refusals...)
+	if refusals != nil {
+		return found, refusals
+	}
+	if found.Extra == "" && !s.quick {
+		return found, nil
 	}
 	for i, v := range variants {
 		again := s.newSearch(found.board(i, v.Board))

@@ -13,20 +13,12 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
-	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // The tests in this file replay a win on two connections of database/sql, which share no code with package realdb.
 
-func newTapeIn(ctx context.Context) *realdb.Tape {
-	if server := realdb.From(ctx); server != nil {
-		return realdb.NewTape(server)
-	}
-	return nil
-}
-
-func TestOnServer_winsOnPlainPostgres(t *testing.T) {
+func TestOnServer_plainWins_postgres(t *testing.T) {
 	const claim = "j = UPDATE t SET n = 2 WHERE id = (SELECT id FROM t WHERE n = 1 LIMIT 1) RETURNING id; " +
 		"if j IS NOT NULL INSERT INTO done VALUES ($i)"
 	const empty = "sql CREATE FUNCTION empty() RETURNS boolean LANGUAGE sql AS $$ SELECT count(*) = 0 FROM done $$"
@@ -47,7 +39,7 @@ func TestOnServer_winsOnPlainPostgres(t *testing.T) {
 	}
 }
 
-func TestOnServer_winsOnPlainMySQL(t *testing.T) {
+func TestOnServer_plainWins_mySQL(t *testing.T) {
 	const matched = "param row-count=matched isolation=read-committed"
 	my := realserver.MySQL(t, "transaction-isolation=READ-COMMITTED")
 	ctx, _ := connect(t, my.URL())

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
 
 // loneWrites is a random puzzle whose writes are outside transactions.
@@ -68,18 +69,31 @@ const (
 	needsCount, refusedFile  = "needs param row-count", "is refused"
 )
 
-func judgeOnly(ctx context.Context, t *testing.T, text string) string {
+// outcomeOf judges a file with one variant. For a twin, it only searches whole statements with the file's count.
+func outcomeOf(ctx context.Context, t *testing.T, text string, isTwin bool) string {
 	t.Helper()
-	s := solving{sc: parse(t, text), quick: true, tape: newTapeIn(ctx)}
+	s := solving{sc: parse(t, text), quick: true}
+	if server := realdb.From(ctx); server != nil {
+		s.tape = realdb.NewTape(server)
+	}
 	boards, err := ownBoards(s.sc)
 	if err != nil {
 		t.Fatal(err, "\n", text)
 	}
 	boards[0].tape = s.tape
-	switch found, err := s.judge(ctx, SolvedVariant{Board: boards[0]}); {
+	var found verdict
+	if isTwin {
+		var whole *search
+		if whole, err = s.searchBoard(ctx, boards[0], &found); whole.win != nil {
+			found.win = whole.win.moves
+		}
+	} else {
+		found, err = s.judge(ctx, SolvedVariant{Board: boards[0]})
+	}
+	switch {
 	case err != nil && strings.Contains(err.Error(), "row-count=changed"):
 		return needsCount
-	case err != nil && s.tape == nil && strings.Contains(err.Error(), "--database"):
+	case err != nil && strings.Contains(err.Error(), "the built-in database cannot run this statement exactly"):
 		return refusedFile
 	case err != nil:
 		t.Fatal(err, "\n", text)
@@ -93,9 +107,9 @@ func judgeOnly(ctx context.Context, t *testing.T, text string) string {
 
 // checkLoneWrites compares a file's outcome with those of its twins, which have explicit transactions and one count.
 func checkLoneWrites(ctx context.Context, t *testing.T, f loneWrites) string {
-	got, want := judgeOnly(ctx, t, f.text("either", false)), judgeOnly(ctx, t, f.text("changed", true))
+	got, want := outcomeOf(ctx, t, f.text("either", false), false), outcomeOf(ctx, t, f.text("changed", true), true)
 	if want == holds && f.store == "mysql" {
-		if want = judgeOnly(ctx, t, f.text("matched", true)); want == falls {
+		if want = outcomeOf(ctx, t, f.text("matched", true), true); want == falls {
 			want = needsCount
 		}
 	}
@@ -138,7 +152,7 @@ func testLoneWrites(t *testing.T, url string) {
 	outcomes := map[string]int{}
 	for seed := *randomSeed; seed < *randomSeed+uint64(10**serverRounds); seed++ {
 		f := newLoneWrites(server.Store(), seed)
-		got, builtIn := checkLoneWrites(ctx, t, f), judgeOnly(t.Context(), t, f.text("either", false))
+		got, builtIn := checkLoneWrites(ctx, t, f), outcomeOf(t.Context(), t, f.text("either", false), false)
 		if builtIn != got && builtIn != refusedFile {
 			t.Errorf("it %s, but %s on the built-in database:\n%s", got, builtIn, f.text("either", false))
 		}

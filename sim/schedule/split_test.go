@@ -168,7 +168,7 @@ func TestSolve_judgedGoesOnAfterARefusal(t *testing.T) {
 	}
 }
 
-func TestOnServer_splitOnPostgres(t *testing.T) {
+func TestOnServer_split_postgres(t *testing.T) {
 	const writing = "sql CREATE FUNCTION add() RETURNS INT LANGUAGE sql AS " +
 		"$$ INSERT INTO done SELECT 1 WHERE NOT EXISTS (SELECT FROM done) RETURNING 1 $$"
 	const procedure = "sql CREATE PROCEDURE p() LANGUAGE sql AS $$ UPDATE t SET n = 0 $$"
@@ -193,11 +193,11 @@ func TestOnServer_splitOnPostgres(t *testing.T) {
 	}
 }
 
-func TestOnServer_splitOnMySQL(t *testing.T) {
+func TestOnServer_split_mySQL(t *testing.T) {
 	testSplitOnMySQL(t, realserver.MySQL(t, "transaction-isolation=READ-COMMITTED").URL())
 }
 
-func TestOnServer_splitOnMariaDB(t *testing.T) {
+func TestOnServer_split_mariaDB(t *testing.T) {
 	maria := realserver.MariaDB(t)
 	if _, err := openPlain(t, "mysql", maria.DSN()).Exec("SET GLOBAL TRANSACTION ISOLATION LEVEL READ COMMITTED"); err != nil {
 		t.Fatal(err)
