@@ -48,14 +48,13 @@ puzzle goal one
 puzzle moves: crash
 `
 
-// verdictOnFix returns the lines about the variant "fix", or the refusal. Both kinds of search must agree on it.
+// verdictOnFix returns the lines about the variant "fix" and a $, or the refusal.
 func verdictOnFix(ctx context.Context, t *testing.T, text string) string {
 	t.Helper()
-	s, err := Solver{}.Solve(ctx, parse(t, text))
-	quick, quickErr := Solver{}.Verdicts(ctx, parse(t, text))
-	if (err == nil) != (quickErr == nil) || err == nil && (fixOf(s).Win == "") != (fixOf(quick).Win == "") {
-		t.Errorf("the searches disagree: %v, %v", err, quickErr)
-	}
+	return linesOfFix(Solver{}.Solve(ctx, parse(t, text)))
+}
+
+func linesOfFix(s *Solution, err error) string {
 	if err != nil {
 		return err.Error()
 	}
@@ -125,7 +124,7 @@ var sharedVerdicts = []struct{ name, file, want string }{
   B: UPDATE t SET n = 0 WHERE id = 3 → 1 row
   B: INSERT INTO done VALUES (2) → 1 row`},
 	{"says changed", withFix("mysql", setAndCount, "param row-count=changed"), "no order of these moves breaks fix"},
-	{"says matched", withFix("mysql", setAndCount, "param row-count=matched"), "fix falls to"},
+	{"says matched", withFix("mysql", setAndCount, "param row-count=matched"), "falls to a b"},
 	{
 		"write that always fails", withFix("postgres", "INSERT INTO t VALUES ($i + 2, 0); INSERT INTO done VALUES ($i)"),
 		"\n  A's INSERT in line 9 is sent, but succeeds in no order.$",
@@ -151,8 +150,9 @@ func TestSolve_qualifiedVerdicts(t *testing.T) {
 	sweep.Wide(t)
 	for _, c := range sharedVerdicts {
 		t.Run(c.name, func(t *testing.T) {
-			if got := verdictOnFix(t.Context(), t, c.file); !strings.Contains(got, c.want) {
-				t.Errorf("got %s\nwant %s", got, c.want)
+			quick := linesOfFix(Solver{}.Verdicts(t.Context(), parse(t, c.file)))
+			if got := verdictOnFix(t.Context(), t, c.file); !strings.Contains(got, c.want) || !strings.Contains(quick, c.want) {
+				t.Errorf("got %s\nand quickly %s\nwant %s", got, quick, c.want)
 			}
 		})
 	}
