@@ -117,15 +117,16 @@ var ErrRolledBack error = &pgconn.PgError{
 	Severity: "ERROR", Code: "25P02", Message: "the transaction was aborted, so COMMIT has rolled it back",
 }
 
-// Shown returns a scenario's own statement on one line, with its values in place of its variables.
+// Shown returns a scenario's own statement on one line, with its values in place of its variables. It abridges a
+// long one.
 func Shown(s Statement) string {
-	return sqltext.Printable(sqltext.Replace(s.Text, false, func(n int) string { return Value(s.Args[n]) }))
+	return sqltext.Abridged(sqltext.Replace(s.Text, false, func(n int) string { return Value(s.Args[n]) }))
 }
 
 // OneLine is like [Shown], but keeps the variables.
 func OneLine(statement string) string {
 	variables := sqltext.Variables(statement)
-	return sqltext.Printable(sqltext.Replace(statement, false, func(n int) string { return variables[n].Text }))
+	return sqltext.Abridged(sqltext.Replace(statement, false, func(n int) string { return variables[n].Text }))
 }
 
 // Value formats a value as SQL writes it.

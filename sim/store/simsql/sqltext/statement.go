@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/lockstep-sim/lockstep/base/abridge"
 	"github.com/lockstep-sim/lockstep/base/memo"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/base/textfile"
@@ -92,7 +93,13 @@ func Printable(text string) string {
 	if utf8.RuneCountInString(text) > maxShown {
 		text = string([]rune(text)[:maxShown]) + "…"
 	}
-	return escaped(text)
+	return Escaped(text)
 }
 
-var escaped = memo.Of(func(text string) string { return textfile.Escape(text, strconv.IsGraphic) })
+// Abridged is like [Printable] for a statement on one line, but keeps its tables, conditions and locking clause.
+var Abridged = memo.Of(func(statement string) string {
+	return Printable(abridge.Step(statement, abridge.Limit{Soft: maxShown, Hard: maxShown}))
+})
+
+// Escaped returns a whole text as one line that cannot control a terminal.
+var Escaped = memo.Of(func(text string) string { return textfile.Escape(text, strconv.IsGraphic) })
