@@ -122,6 +122,9 @@ func (r *Request) GiveUp() {
 	}
 }
 
+// Args returns the arguments that the request was made with. Callers must not change them.
+func (r *Request) Args() []string { return r.args }
+
 func (r *Request) command() *trace.Command { return &trace.Command{Name: r.Command, Args: r.args} }
 
 // Send sends r. It must be called from a task of the client, after the client's last check of its

@@ -72,4 +72,5 @@ func (s *Solution) addTexts(sc *script.Scenario) {
 		}
 	}
 	s.Rules = s.Boards[0].Rules
+	s.abridgeRows(sc)
 }

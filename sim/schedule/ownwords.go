@@ -58,10 +58,21 @@ func written(st *script.Step) string {
 	if verbs.Is(st.Verb.Text, verbs.Do) { // the player chooses its length
 		bare.Args = nil
 	}
+	if st.IsSQL() {
+		return wholeLine(bare.String())
+	}
 	return oneLine(bare.String())
 }
 
 func oneLine(text string) string { return sqltext.Printable(strings.Join(strings.Fields(text), " ")) }
+
+// wholeLine is like oneLine, but cuts nothing. [Solution.abridgeRows] shortens a statement once all boards are known.
+func wholeLine(text string) string { return sqltext.Escaped(strings.Join(strings.Fields(text), " ")) }
+
+// sentStatement returns the statement of a step with the values of its request, whose own text may be abridged.
+func sentStatement(message *network.Request, st *script.Step) string {
+	return wholeLine(sqltext.Replace(st.Args[0].Text, false, func(n int) string { return message.Args()[n] }))
+}
 
 var tokenNumber = regexp.MustCompile(` token \d+$`)
 
@@ -116,8 +127,12 @@ func (o ownWords) request(message *network.Request, d doing) (saying, error) {
 	if d.requests > 0 && (o.isWhole(d.Step) || d.refused || purpose == trace.PurposeWait || purpose == trace.PurposeHousekeeping) {
 		return saying{role: roleFree}, nil
 	}
-	sent := shownText(message.Text, message.Uncounted, d)
-	text, ahead, candidates := sent, sent, []string{ownText(message.Text)}
+	sent, candidates := shownText(message.Text, message.Uncounted, d), []string{ownText(message.Text)}
+	if d.IsSQL() && purpose != trace.PurposeTransaction { // a ROLLBACK can take the place of a COMMIT
+		sent = sentStatement(message, d.Step)
+		candidates = append(candidates, sent)
+	}
+	text, ahead := sent, sent
 	if d.requests == 0 {
 		ahead, candidates = written(d.Step), append(candidates, names(d.Step)...)
 	}

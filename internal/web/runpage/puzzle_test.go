@@ -23,6 +23,7 @@ func TestPuzzle_inBrowser(t *testing.T) {
 		"enterAlone": puzzlesByEnter, "taps": puzzleByTaps, "history": puzzleHistory, "timeline": winTimeline,
 		"star": puzzleStar, "focus": puzzleFocus, "patch": patchedPuzzle, "links": puzzleLinks, "smallPhone": puzzleOnSmallPhone,
 		"patchesOnItsSide": patchesOnItsSide, "rawRequests": rawRequests, "playOut": playOut,
+		"wholeStatement": wholeStatement,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -128,6 +129,22 @@ func playOut(r reader) {
 	r.sees(offer, "走完剩下的")
 	r.Click(offer)
 	r.sees("#headline", "复现成功")
+}
+
+func wholeStatement(r reader) {
+	const file = `store postgres
+sql CREATE TABLE bills (id INT, kind TEXT)
+rule once <= 1: SELECT count(*) FROM bills
+client W[2]: n = SELECT id AS bills_id, kind AS bills_kind, id AS bills_last_column FROM bills WHERE kind = '<u>new</u>';
+    if n IS NOT NULL stop; INSERT INTO bills VALUES (1, '<u>new</u>')
+puzzle goal once
+puzzle moves: order
+`
+	r.OpenHTML(written(r.t, build(r.t, ownSource(r.t, file)), Options{}), "")
+	r.sees(".puzzle summary", "SELECT … FROM bills WHERE kind = '<u>new</u>'")
+	r.Axe()
+	r.Click(".puzzle summary")
+	r.sees(".puzzle [open] p", "bills_last_column FROM bills WHERE kind = '<u>new</u>'")
 }
 
 func puzzlesByEnter(r reader) {

@@ -33,6 +33,8 @@ type Row struct {
 	Text  i18n.Text `json:"text"`
 	Reply i18n.Text `json:"reply,omitzero"`
 	Event bool      `json:"event,omitempty"` // it is no step, but something that happened to the client
+	// Whole is the step with its reply, if Text or Reply abridges a user's SQL. It is empty otherwise.
+	Whole string `json:"whole,omitempty"`
 }
 
 // Column shows one client. Its numbers are indexes into [Graph.Rows].

@@ -69,6 +69,18 @@ func (b *Board) ClientsAt(now, before Position) (clients [2]Client) {
 	return clients
 }
 
+// WholeSteps returns the steps that the game's position abridges, each after its client's name.
+func (g *Game) WholeSteps() (steps []string) {
+	for _, c := range g.Clients() {
+		for _, l := range c.Lines {
+			if l.Whole != "" {
+				steps = append(steps, c.Name+": "+l.Whole)
+			}
+		}
+	}
+	return steps
+}
+
 // Stores returns the servers of the game's position.
 func (g *Game) Stores() []Store { return g.Board().StoresAt(g.Board().Positions[g.at()]) }
 

@@ -152,3 +152,20 @@ func TestOwnPuzzle_longBoardNamesTheSavedFile(t *testing.T) {
 	play(a, "babaw")
 	screentest.WantSeen(t, a, "lockstep verify own-attack.scn")
 }
+
+func TestOwnPuzzle_longStatement(t *testing.T) {
+	const read = "id, name, price, stock = SELECT id AS products_id, name AS products_name, price AS products_price, " +
+		"stock AS products_stock, price AS products_list_price, stock AS products_shelf_stock, id AS products_last FROM products"
+	a := inPuzzleFile(t, `store postgres
+sql CREATE TABLE products (id INT PRIMARY KEY, name TEXT, price INT, stock INT)
+sql INSERT INTO products VALUES (1, 'pen', 5, 1)
+rule in-stock >= 0: SELECT min(stock) FROM products
+client W[2]: `+read+` WHERE id = 1 FOR UPDATE; if stock < 1 stop; UPDATE products SET stock = stock - 1
+puzzle goal in-stock
+puzzle moves: order
+`)
+	screentest.WantSeen(t, a, "…, stock = SELECT … FROM", "FOR UPDATE", "full SQL")
+	wantUnseen(t, a, "products_last")
+	screentest.Press(a, "f")
+	screentest.WantSeen(t, a, "products_id", "products_last")
+}

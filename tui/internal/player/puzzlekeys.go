@@ -5,14 +5,19 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/player/display"
 	"github.com/lockstep-sim/lockstep/tui/internal/player/duel"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 var (
-	hintChange = i18n.New("the change", "看改动")
-	textOver   = i18n.New("this board is solved; enter goes on, and r starts it again", "这一局已经结束；按 enter 继续，按 r 重来")
+	hintChange  = i18n.New("the change", "看改动")
+	hintFullSQL = i18n.New("full SQL", "完整 SQL")
+	textOver    = i18n.New("this board is solved; enter goes on, and r starts it again", "这一局已经结束；按 enter 继续，按 r 重来")
 )
 
 // otherPuzzleKeys holds further keys for some inputs. The arrows point at the clients' columns.
@@ -54,19 +59,19 @@ func stepHint(moves []puzzle.Move) screen.Hint {
 // card has several pages, the footer does.
 func (p *Player) puzzleKeys() (keys []screen.Key) {
 	s := p.cursor.Visited()
-	game, card := p.duel.Game(s), p.duel.Card(s)
+	game, tools := p.duel.Game(s), p.duel.Card(s).Tools
 	hasPicture := p.display.RunView().ShowsPicture()
 	page := p.walker.Frame().Page
 	cardNamesKeys := p.app.Width >= runscreen.PuzzleKeysWidth && page.Above+page.Below == 0
-	for _, input := range slices.Concat(game.Moves, card.Tools) {
+	for _, input := range slices.Concat(game.Moves, tools) {
 		k := firstAction(input.Label, func() { p.mover.Play(input.Key) }, input.Key)
 		if !p.cursor.Presenting() && !game.Over() { // a clicker's arrows go on
 			k.Names = append(k.Names, otherPuzzleKeys[input.Key]...)
 		}
-		if game.Over() && !slices.Contains(card.Tools, input) {
+		if game.Over() && !slices.Contains(tools, input) {
 			k.Off = func() i18n.Text { return textOver }
 		}
-		if hasPicture && slices.Contains(card.Tools, input) || input.Key == puzzle.PlayOut && !cardNamesKeys {
+		if hasPicture && slices.Contains(tools, input) || input.Key == puzzle.PlayOut && !cardNamesKeys {
 			k = k.Ranked(toolRanks[input.Key])
 		} else if cardNamesKeys || p.cursor.Presenting() {
 			k = screen.Unhinted(k)
@@ -84,5 +89,21 @@ func (p *Player) puzzleKeys() (keys []screen.Key) {
 	if game.Patched() && !game.AwaitsReplay() {
 		keys = append(keys, firstAction(hintChange, p.duel.ToggleChange, "c"))
 	}
+	if whole := game.WholeSteps(); whole != nil {
+		full := firstAction(hintFullSQL, func() { p.showWholeSteps(whole) }, "f")
+		keys = append(keys, full.Ranked(2))
+	}
 	return keys
+}
+
+// showWholeSteps opens a dialog with the statements that the board abridges.
+func (p *Player) showWholeSteps(steps []string) {
+	p.display.Open(&display.Dialog{Keys: []screen.Key{p.display.CloseKey(txt.HintBack)}, Card: func() *card.Card {
+		c := p.display.NewCard(p.app.Text(hintFullSQL), looks.Yours)
+		for _, step := range steps {
+			c.Gap()
+			c.Say(step, looks.Code)
+		}
+		return c
+	}})
 }

@@ -137,7 +137,8 @@ func (f *Frame) layOutPanel() {
 	need := f.card.Height(card.Dense)
 	whole := v.panel(width, room-need)
 	p := whole.squeezed(room - need)
-	if len(p)+min(need, leastCard) > room {
+	dialogNeedsRoom := v.Dialog != nil && v.Shows(route.KindPuzzle) && len(p)+need > room
+	if dialogNeedsRoom || len(p)+min(need, leastCard) > room {
 		f.top, f.body, f.card.Least = 1, func(cells.Area) {}, room
 		if v.Dialog == nil { // the panel would push a dialog's text out of sight
 			f.card.PrependWith(func() { v.addPanel(f.card) })

@@ -36,9 +36,10 @@ function clientColumn(view, client) {
   const damage = damages.some(Boolean) ? damages[client] : old.length + 1;
   /** @type {(row: number, ...classes: (string | false | undefined)[]) => HTMLElement} */
   const line = (row, ...classes) => {
-    const { text, reply, event } = graph.rows[row];
+    const { text, reply, event, whole } = graph.rows[row];
     const name = ["li", event && "event", ...classes].filter(Boolean).join(".");
-    return el(name, say(text), reply && " → ", reply && el("b", say(reply)));
+    const step = [say(text), reply && " → ", reply && el("b", say(reply))];
+    return whole ? el(name, el("details", el("summary", ...step), el("p", whole))) : el(name, ...step);
   };
   const steps = el(
     "ol",

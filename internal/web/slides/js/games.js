@@ -42,6 +42,7 @@ export function showGame(slide, play, press) {
   const focused = document.activeElement?.getAttribute("data-key");
   const holder = /** @type {HTMLElement} */ (slide.querySelector(".game"));
   fill(holder, boardOf({ puzzle, graph: board, path: game.path, won, tools: gameTools(play), enabled, press, say }));
+  for (const step of holder.querySelectorAll("details")) step.addEventListener("toggle", fitBoards);
   slide.classList.toggle("won", won);
   slide.classList.toggle("dead-end", !!board.toWin && play.lost > 0); // an interview's board does not know
   /** @type {HTMLElement | null} */ (holder.querySelector(`[data-key="${focused}"]`))?.focus();
