@@ -50,6 +50,9 @@ func TestDatabase_postgres(t *testing.T) {
 			t.Errorf("%s lacks the rows of the server", name)
 		}
 	}
+	if handout := read(t, "workshop/handout.html"); strings.Count(handout, "--database URL</code>") != 1 {
+		t.Error("only the file that has run on the server needs --database in its command on the handout")
+	}
 	err := filepath.WalkDir(".", func(path string, file fs.DirEntry, err error) error {
 		if err == nil && !file.IsDir() && strings.Contains(read(t, path), password) {
 			t.Errorf("%s contains the password", path)

@@ -17,8 +17,10 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/web/slides"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/planner"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script/outfile"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 )
 
 const interviewLong = `Write the pages for an interview: junior (20 minutes), senior (30, the
@@ -136,7 +138,7 @@ func (r interviewRequest) read() (src []byte, plan *planner.Plan, err error) {
 func (r interviewRequest) write(ctx context.Context, in *agenda.Interview) (report string, err error) {
 	// The guide gets passed on, so it omits the folders of a plan, which are private.
 	if in.Seeded {
-		in.Command = r.command(filepath.Base(r.plan))
+		in.Command = r.command(ctx, filepath.Base(r.plan))
 	}
 	pages, err := slides.InterviewFiles(ctx, in)
 	if err != nil {
@@ -153,12 +155,16 @@ func (r interviewRequest) write(ctx context.Context, in *agenda.Interview) (repo
 		return report, err
 	}
 	again := i18n.New("For the same numbers again:\n  %s\n", "要再次得到同一组数字：\n  %s\n")
-	return report + again.Format(r.lang, r.command(r.plan)), err
+	return report + again.Format(r.lang, r.command(ctx, r.plan)), err
 }
 
 // command returns the command that writes the same pages from a plan, whatever the locale.
-func (r interviewRequest) command(plan string) string {
-	return fmt.Sprintf("lockstep interview %s --seed %d --lang %s", shell.Path(plan), r.seed, r.lang)
+func (r interviewRequest) command(ctx context.Context, plan string) string {
+	command := fmt.Sprintf("lockstep interview %s --seed %d --lang %s", shell.Path(plan), r.seed, r.lang)
+	if realdb.From(ctx) != nil {
+		command += " " + catalog.DatabaseFlag
+	}
+	return command
 }
 
 // sessionInterviewer writes the interviews that the start screen offers.

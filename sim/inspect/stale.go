@@ -18,6 +18,8 @@ type StaleRead struct {
 	// It is nil if the query [Misses] an earlier write.
 	Change *trace.Event
 	Now    string
+	// Columns names what is out of date in a row of several columns, if the run shows that; see [ChangedColumns].
+	Columns []ColumnChange
 }
 
 // staleReadBefore returns the last read of a write's client that is out of date, and that it has not repeated.
@@ -29,12 +31,24 @@ func staleReadBefore(t *trace.Trace, write *trace.Event) *StaleRead {
 			continue
 		}
 		if Misses(read) {
-			return &StaleRead{Read: read, Variable: variableOf(t, read)}
+			return &StaleRead{Read: read, Variable: variableOf(t, read), Columns: missedColumns(t, read)}
 		}
 		if s := changeOf(t, read, write); s.Change != nil && s.Now != read.Reply && s.Now != read.Value {
+			s.Columns = ChangedColumns(t, read, s.Now)
 			return s
 		}
 		repeated = append(repeated, read.Text)
+	}
+	return nil
+}
+
+// missedColumns returns the columns in which a query [Misses] a write. Only its commit shows an uncommitted one.
+func missedColumns(t *trace.Trace, read *trace.Event) []ColumnChange {
+	if latest := read.Answer().Latest; latest != "" {
+		return ChangedColumns(t, read, latest)
+	}
+	if commit, answer := NextAnswer(t, read); commit != nil && commit.Peer == read.Answer().Uncommitted[0] {
+		return ChangedColumns(t, read, answer)
 	}
 	return nil
 }

@@ -59,7 +59,8 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 	t.Recording = &catalog.Recording{
 		Trace: x.withChangeMark(r.Trace, narrated, t.Step), Texts: map[i18n.Lang]catalog.Explanations{},
 		Mistake: plain.Mistake(x.params()["kind"]),
-		Plans:   clientplan.Lines(x.settings.Scenario, r.Variant, x.params()), Params: x.params(), Focus: x.focus(base.Focus),
+		Used:    base.Used, Aliases: base.Aliases,
+		Plans: clientplan.Lines(x.settings.Scenario, r.Variant, x.params()), Params: x.params(), Focus: x.focus(base.Focus),
 	}
 	for lang, text := range base.Texts {
 		t.Recording.Texts[lang] = x.changedText(text, narrated, t, lang)

@@ -89,7 +89,7 @@ func (r *run) plans() (all []plan) {
 // command returns the shell command that opens the run. It omits the folders of a user's
 // file, which are private.
 func (r *run) command(lesson catalog.Lesson, at string) string {
-	setup := catalog.Setup{Lesson: lesson.ID}
+	setup := catalog.Setup{Lesson: lesson.ID, OnServer: r.OnServer}
 	if isFile := r.Steps != "" && !isIncident(lesson.ID); isFile {
 		setup.Lesson = filepath.Base(lesson.ID)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/base/abridge"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -25,12 +26,19 @@ func Lines(sc *script.Scenario, variant string, params map[string]string) map[st
 				at := start + planned(cmp.Or(s.At, s.After), params)
 				s.At, s.After = &script.Value{Text: at.String()}, nil
 			}
-			steps = append(steps, WithParams(s.String(), params))
+			step := WithParams(s.String(), params)
+			if s.IsSQL() {
+				step = abridge.Step(OneLine(step), abridge.ForStep)
+			}
+			steps = append(steps, step)
 		}
 		plans[m.Name] = strings.Join(steps, " · ")
 	}
 	return plans
 }
+
+// Used returns the variables that any step of a scenario uses.
+func Used(sc *script.Scenario) []string { return abridge.UsedVariables(string(sc.Source())) }
 
 // WithParams replaces each $name in a text with its value, except between double quotes. Unknown names stay.
 func WithParams(text string, params map[string]string) string {

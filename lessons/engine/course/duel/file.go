@@ -44,7 +44,8 @@ type file struct {
 	// Puzzle takes the place of Dial, and of the keys from Count to Patches except Rounds. Its rounds are single runs.
 	Puzzle *puzzleTexts
 
-	source yamlfile.Source
+	source  yamlfile.Source
+	aliases map[string]string // see [catalog.Recording.Aliases]
 }
 
 type dial struct {

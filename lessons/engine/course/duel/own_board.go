@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/explain"
 	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/schedule"
+	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -19,6 +20,7 @@ func ownBoard(s *schedule.Solution, index int) board {
 	b := board{Variant: v.Variant, Label: s.Boards[index].Label}
 	if names[0] != "" {
 		b.Label = i18n.Sprintf("%s: A is %s, B is %s", "%s：A 是 %s，B 是 %s", b.Label, names[0], names[1])
+		b.aliases = map[string]string{puzzle.Clients[0]: names[0], puzzle.Clients[1]: names[1]}
 	}
 	if v.Win == "" {
 		b.Right, b.round = true, catalog.HoldRound+"-"+v.Variant

@@ -18,16 +18,16 @@ import (
 func changedLines(sc *script.Scenario, before, after string) []catalog.CodeLine {
 	oldHead, oldClients := variantLines(sc, before)
 	head, clients := variantLines(sc, after)
-	lines := slicex.Filter(listing.Changes(oldHead, head), func(l catalog.CodeLine) bool { return l.Sign != "" })
+	lines := slicex.Filter(listing.AbridgeSQL(listing.Changes(oldHead, head)), func(l catalog.CodeLine) bool { return l.Sign != "" })
 	var steps [2][]catalog.CodeLine
 	for i := range steps {
 		steps[i] = listing.AroundChanges(listing.Changes(oldClients[i], clients[i]), "…")
 	}
 	if slices.Equal(steps[0], steps[1]) {
-		return append(lines, steps[0]...)
+		return append(lines, listing.AbridgeSQL(steps[0])...)
 	}
 	for i, client := range puzzle.Clients {
-		for _, l := range steps[i] {
+		for _, l := range listing.AbridgeSQL(steps[i]) {
 			lines = append(lines, catalog.CodeLine{Sign: l.Sign, Text: client + ": " + l.Text})
 		}
 	}

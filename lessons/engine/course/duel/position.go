@@ -84,8 +84,8 @@ func (r *run) recording(texts map[i18n.Lang]catalog.Explanations) *catalog.Recor
 	headline := cmp.Or(r.file.Rounds[r.round].Headline, r.file.Headline, manifest.Of(r.id).Headline)
 	rec := &catalog.Recording{
 		Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: plain.Mistake(params["kind"]),
-		Plans: clientplan.Lines(r.Scenario, r.round, params), Params: params,
-		Focus: catalog.Focus{Headline: headline, Rows: r.file.Rows},
+		Plans: clientplan.Lines(r.Scenario, r.round, params), Used: clientplan.Used(r.Scenario), Params: params,
+		Focus: catalog.Focus{Headline: headline, Rows: r.file.Rows}, Aliases: r.file.aliases,
 	}
 	if catalog.ShowsFix(r.round) { // the lock's other mistakes belong to later lessons
 		rec.Mistake = nil

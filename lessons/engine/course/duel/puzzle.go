@@ -63,6 +63,7 @@ type board struct {
 	round   string                                   // the name of its round
 	explain func(t *trace.Trace, step int) i18n.Text // the cause of a violation, or why a safe board has none
 	verdict i18n.Text                                // joins the board's verdict and that cause
+	aliases map[string]string                        // see [catalog.Recording.Aliases]
 }
 
 // roundName returns the name of a patch's round.

@@ -62,6 +62,7 @@ func (r *rules) gameFile(board int, name string, spec round) *file {
 	return &file{
 		Route: []string{"run " + name}, Rounds: map[string]round{name: spec},
 		Rule: r.boards[board].Rules[0], Headline: r.Headline, Rows: r.Rows, Keep: r.Keep, source: r.source,
+		aliases: r.Puzzle.Boards[board].aliases,
 	}
 }
 

@@ -102,7 +102,7 @@ func (l *Library) run(ctx context.Context, sc *script.Scenario, variant string, 
 	kind := params["kind"]
 	rec := &catalog.Recording{
 		Trace: r.Trace, Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: plain.Mistake(kind),
-		Plans: clientplan.Lines(sc, r.Variant, params), Params: params,
+		Plans: clientplan.Lines(sc, r.Variant, params), Used: clientplan.Used(sc), Params: params,
 	}
 	if rec.Focus, err = l.focus(ctx, sc, params); err != nil {
 		return nil, err

@@ -87,6 +87,7 @@ func (s *shelf) openOwn(ctx context.Context, src source) (catalog.Lesson, []agen
 		if r.Variant.Verdict == catalog.GoesWrong {
 			addCause(sc, r, s.lang)
 		}
+		r.OnServer = realdb.From(ctx) != nil
 		r.Recording.Plans = nil
 		for lang, text := range r.Recording.Texts {
 			text.Summary = paragraphs(in.Report, in.Remember)

@@ -6,12 +6,17 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/course/library"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/agenda"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/prose"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/scene"
+	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 )
 
 // quoteFileName puts quotes around a path that only seems to begin with the word "puzzle", because a file such as
@@ -68,6 +73,9 @@ func addOwnTexts(p *agenda.Puzzle, m *catalog.Activities, board int, lang i18n.L
 	win := m.Rounds[catalog.WinRound]
 	if board > 0 {
 		win = m.Rounds[m.Patches[board-1].LastRound()]
+		if change := unseenChange(m.Patches[board-1].Lines, p.Boards[0]); !change.IsZero() {
+			p.Rules = puzzlePrecaution.With(p.Rules, change)
+		}
 	}
 	p.Why, p.Unexplained = inShortestWin.Format(lang, win.Cause), win.Cause.IsZero()
 	if p.Unexplained {
@@ -86,6 +94,29 @@ func addOwnTexts(p *agenda.Puzzle, m *catalog.Activities, board int, lang i18n.L
 	}
 	p.Fix = cmp.Or(paragraphs(fixes...), noOwnFix.In(lang))
 }
+
+// unseenChange returns Markdown with the lines of a patch that its board does not show at the start, such as an index,
+// a parameter, or a step that "puzzle say" has renamed.
+func unseenChange(lines []catalog.CodeLine, b *puzzle.Board) i18n.Text {
+	var shown []string
+	for _, c := range b.ClientsAt(b.Positions[0], b.Positions[0]) {
+		for _, l := range c.Lines {
+			shown = append(shown, withoutPrefix(l.Text.En))
+		}
+	}
+	var unseen []i18n.Text
+	for _, l := range lines {
+		if l.Sign == "+" && !slices.Contains(shown, withoutPrefix(l.Text)) {
+			unseen = append(unseen, i18n.Same(prose.Code(scene.Clean(l.Text))))
+		}
+	}
+	return i18n.Join(i18n.New("; ", "；"), unseen...)
+}
+
+// stepPrefix matches a step's client and its variables, which a board and a patch write differently.
+var stepPrefix = regexp.MustCompile(`^([AB]: )?(([^ ,]+, )*[^ ,]+ = )?`)
+
+func withoutPrefix(step string) string { return stepPrefix.ReplaceAllString(step, "") }
 
 var inShortestWin = i18n.New("In the shortest win: %s", "最短的走法里：%s")
 

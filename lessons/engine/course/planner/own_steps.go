@@ -28,6 +28,7 @@ func stepsAsCode(sc *script.Scenario, earlier, variant string, lang i18n.Lang) s
 	if len(steps) >= roomyLines && slices.ContainsFunc(steps, isChanged) {
 		steps = onlyChanges(steps)
 	}
+	steps = listing.AbridgeSQL(steps)
 	if len(steps) > maxCodeLines {
 		steps = append(steps[:maxCodeLines-1], catalog.CodeLine{Text: "…"})
 	}

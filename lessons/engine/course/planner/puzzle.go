@@ -122,7 +122,8 @@ func (s *shelf) puzzle(ctx context.Context, src source) (*agenda.Puzzle, error) 
 	}
 	p.Fix = uncited(texts.Summary)
 	if src.origin != fromLesson {
-		p.Command = catalog.Command(catalog.Setup{Lesson: s.publicName(src), Variant: catalog.AttackPhase}, "")
+		setup := catalog.Setup{Lesson: s.publicName(src), Variant: catalog.AttackPhase, OnServer: m.Puzzle.OnServer}
+		p.Command = catalog.Command(setup, "")
 		addOwnTexts(p, m, index, s.lang)
 	} else if right := m.RightPatch(); right >= 0 {
 		safe := m.Puzzle.Boards[right+1]

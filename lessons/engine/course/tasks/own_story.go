@@ -20,7 +20,8 @@ import (
 func scriptLines(other, d runner.Settings, lang i18n.Lang) []catalog.CodeLine {
 	before := clientplan.Run{Variant: other.Variant, Params: paramsOf(other)}
 	after := clientplan.Run{Variant: d.Variant, Params: paramsOf(d)}
-	return append(clientplan.Steps(d.Scenario, before, after, lang), listing.Changes(faultLines(other), faultLines(d))...)
+	steps := listing.AbridgeSQL(clientplan.Steps(d.Scenario, before, after, lang))
+	return append(steps, listing.Changes(faultLines(other), faultLines(d))...)
 }
 
 // showsInScript reports whether the script's lines tell the value of one of the file's own parameters.

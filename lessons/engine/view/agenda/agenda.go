@@ -115,6 +115,8 @@ type Showing struct {
 	Steps, Opening string
 	// Fix is Markdown that says what to change if the run goes wrong. It may be empty.
 	Fix string
+	// OnServer means that its SQL has run on a real database.
+	OnServer bool
 	// Cause is zero for a lesson, and for a run that goes well or shows no cause.
 	Cause Cause
 	// Stops are the steps that get a slide, in order. The run opens at the first.

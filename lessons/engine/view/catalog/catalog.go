@@ -119,6 +119,10 @@ type Recording struct {
 	Mistake *Mistake
 	// Plans holds each client's script as one line, by the client's name. It may be nil.
 	Plans map[string]string
+	// Used lists the variables that the scripts use. It may be nil.
+	Used []string
+	// Aliases holds what a user's file calls the clients A and B of its puzzle. It may be nil.
+	Aliases map[string]string
 	// Params holds the run's parameters by name, without their defaults. It is nil if they are unknown.
 	Params map[string]string
 	Focus  Focus

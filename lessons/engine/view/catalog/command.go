@@ -21,5 +21,11 @@ func Command(s Setup, at string) string {
 	add("--at", at)
 	add("--if", s.Change.If...)
 	add("--set", s.Change.Set...)
+	if s.OnServer {
+		words = append(words, DatabaseFlag)
+	}
 	return strings.Join(words, " ")
 }
+
+// DatabaseFlag ends a printed command whose SQL has run on a real server. It never has the real URL, which is private.
+const DatabaseFlag = "--database URL"

@@ -68,6 +68,8 @@ type Setup struct {
 	Lesson  string // the ID of a lesson
 	Variant string // one of the lesson's variants, or a [RunName]; empty means the first
 	Change  Change
+	// OnServer means that the run needs a real database. Only [Command] reads it.
+	OnServer bool
 }
 
 // Offer is something that can happen at a step.

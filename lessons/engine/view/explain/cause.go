@@ -4,7 +4,9 @@ package explain
 
 import (
 	"cmp"
+	"strings"
 
+	"github.com/lockstep-sim/lockstep/base/abridge"
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/listing"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/prose"
@@ -47,7 +49,7 @@ func lock(c inspect.Cause) i18n.Text {
 		victim, other := c.Deadlock[0], c.Deadlock[1]
 		return i18n.Sprintf("They waited for each other: %s at %s, and %s at %s. The database made %s's statement fail.",
 			"双方互相等待：%s 卡在 %s，%s 卡在 %s。数据库让 %s 的语句失败了。",
-			plain(victim.Actor), code(victim.Text), plain(other.Actor), code(other.Text), plain(victim.Actor))
+			plain(victim.Actor), statement(victim.Text), plain(other.Actor), statement(other.Text), plain(victim.Actor))
 	case c.Keys != nil:
 		return i18n.Sprintf("%s took the lock %s, and %s took %s. Different keys do not exclude each other.",
 			"%s 拿的锁是 %s，%s 拿的是 %s。key 不同，就不会互斥。",
@@ -82,13 +84,20 @@ func loss(l *inspect.Loss) i18n.Text {
 
 func stale(s *inspect.StaleRead) i18n.Text {
 	read, answer := reading(s), s.Read.Answer()
+	latest := value(answer.Latest)
+	if s.Columns != nil {
+		latest = i18n.Same(columns(s.Columns, func(c inspect.ColumnChange) string { return c.New }))
+	}
 	switch {
+	case s.Change != nil && s.Columns != nil:
+		return i18n.Sprintf("After %[1]s's read, %[2]s changed the data: %[3]s. %[1]s went on with what it had read.",
+			"%[1]s 读完之后，%[2]s 改了数据：%[3]s。而 %[1]s 仍按旧值继续执行。", plain(s.Read.Peer), plain(s.Change.Peer), changes(s.Columns))
 	case s.Change != nil:
 		return i18n.Sprintf("%s. Then %s changed that to %s, and %s went on with the old value.",
 			"%s。之后 %s 把它改成了 %s，而 %s 仍按旧值继续执行。", read, plain(s.Change.Peer), value(s.Now), plain(s.Read.Peer))
 	case answer.Latest != "":
 		return i18n.Sprintf("%s. That came from its old snapshot, and the committed data gave %s.",
-			"%s。这是旧快照里的结果，按已提交的数据应是 %s。", read, value(answer.Latest))
+			"%s。这是旧快照里的结果，按已提交的数据应是 %s。", read, latest)
 	}
 	return i18n.Sprintf("%s. That missed a write that %s had not yet committed.",
 		"%s。当时 %s 的写入还没提交，所以没有读到。", read, plain(answer.Uncommitted[0]))
@@ -99,29 +108,52 @@ func reading(s *inspect.StaleRead) i18n.Text {
 	if s.Resource != "" {
 		return i18n.Sprintf("%s read %s as %s", "%s 读到 %s 是 %s", client, code(s.Resource), code(s.Read.Value))
 	}
+	if s.Columns != nil {
+		old := columns(s.Columns, func(c inspect.ColumnChange) string { return c.Old })
+		return i18n.Sprintf("%s read %s", "%s 读到 %s", client, old)
+	}
 	if s.Variable != "" {
 		return i18n.Sprintf("%s read %s", "%s 读到 %s", client, code(s.Variable+" = "+s.Read.Reply))
 	}
 	answer := s.Read.Reply
 	if s.Read.Effect == trace.EffectNothing {
-		answer = noRow
+		answer = trace.NoRow
 	}
-	return i18n.Sprintf("%[1]s got %[2]s from %[3]s", "%[1]s 执行 %[3]s，得到 %[2]s", client, value(answer), code(s.Read.Text))
+	return i18n.Sprintf("%[1]s got %[2]s from %[3]s", "%[1]s 执行 %[3]s，得到 %[2]s", client, value(answer), statement(s.Read.Text))
 }
 
-// noRow is how a trace words an empty answer.
-const noRow = "no row"
+// columns lists one of the two values of each changed column, by name.
+func columns(all []inspect.ColumnChange, valueOf func(inspect.ColumnChange) string) string {
+	var named []string
+	for _, c := range all {
+		named = append(named, code(c.Variable+" = "+valueOf(c)))
+	}
+	return strings.Join(named, ", ")
+}
+
+func changes(all []inspect.ColumnChange) i18n.Text {
+	var parts []i18n.Text
+	for _, c := range all {
+		parts = append(parts, i18n.Sprintf("%s went from %s to %s", "%s 从 %s 变成了 %s", code(c.Variable), code(c.Old), code(c.New)))
+	}
+	return i18n.Join(i18n.New(", and ", "，"), parts...)
+}
 
 func value(reply string) i18n.Text {
-	if reply == noRow {
-		return i18n.New(noRow, "空结果")
+	if reply == trace.NoRow {
+		return i18n.New(trace.NoRow, "空结果")
 	}
 	return i18n.Same(code(cmp.Or(reply, "''")))
 }
 
 func plain(text string) string { return prose.Escape(scene.Clean(text)) }
 
-// maxCode is the most characters of a statement or a value, so that a cause fits on a card.
+// maxCode is the most characters of a value, so that a cause fits on a card.
 const maxCode = 60
 
 func code(text string) string { return prose.Code(scene.Clean(listing.Abridge(text, maxCode))) }
+
+// statement returns a step as code. It may exceed [maxCode] to keep a WHERE and a locking clause.
+func statement(text string) string {
+	return prose.Code(scene.Clean(abridge.Step(text, abridge.Limit{Soft: maxCode, Hard: 2 * maxCode})))
+}

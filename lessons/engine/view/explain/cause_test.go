@@ -84,3 +84,53 @@ rule once <= 1: SELECT count(*) FROM bookings
 		})
 	}
 }
+
+func TestCause_severalColumns(t *testing.T) {
+	const (
+		tables = `store postgres
+sql CREATE TABLE items (id INT PRIMARY KEY, name TEXT, stock INT, version INT)
+sql CREATE TABLE sales (id INT)
+sql INSERT INTO items VALUES (1, 'a, b', 1, 7)
+rule once <= 1: SELECT count(*) FROM sales
+`
+		read = "name, stock, version = SELECT name, stock, version FROM items; "
+		sell = "INSERT INTO sales VALUES (1)"
+		take = "UPDATE items SET stock = 0; "
+	)
+	for name, c := range map[string]struct{ clients, want string }{
+		"two change": {
+			"client A: at 5ms UPDATE items SET stock = 0, version = 8; " + sell + "\nclient B: " + read + "work 20ms; " + sell,
+			"A changed the data: `stock` went from `1` to `0`, and `version` went from `7` to `8`.",
+		},
+		"an old snapshot": {
+			"param isolation=repeatable-read\nclient A: at 5ms " + take + sell +
+				"\nclient B: BEGIN; SELECT id FROM items; work 20ms; " + read + sell + "; COMMIT",
+			"B read `stock = 1`. That came from its old snapshot, and the committed data gave `stock = 0`.",
+		},
+		"an uncommitted write": {
+			"client A: BEGIN; " + take + sell + "; work 10ms; COMMIT\nclient B: at 8ms " + read + "work 20ms; " + sell,
+			"B read `stock = 1`. That missed a write that A had not yet committed.",
+		},
+		"the reader's own write": {
+			"client A: at 8ms " + take + sell + "\nclient B: BEGIN; INSERT INTO items VALUES (2, 'c', 0, 9); " +
+				"stock, version = SELECT sum(stock), max(version) FROM items; work 20ms; " + sell + "; COMMIT",
+			"Then A changed that to",
+		},
+		"the row is gone": {
+			"client A: at 5ms DELETE FROM items; " + sell + "\nclient B: " + read + "work 20ms; " + sell,
+			"Then A changed that to no row",
+		},
+	} {
+		sc, err := script.Parse("own.scn", []byte(tables+c.clients+"\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := runner.Settings{Scenario: sc}.Run(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := explain.Cause(inspect.CauseOf(r.Trace, r.Trace.Violations()[0].Step)).En; !strings.Contains(got, c.want) {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}

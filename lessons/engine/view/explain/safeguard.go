@@ -17,7 +17,7 @@ func Safeguard(t *trace.Trace) i18n.Text {
 			step = s.Wait.Text
 		}
 		wait = i18n.Sprintf("%[1]s waited for %[2]s at %[3]s.", "%[1]s 在 %[3]s 处等待 %[2]s。",
-			plain(s.Client), plain(s.Other), code(step))
+			plain(s.Client), plain(s.Other), statement(step))
 	}
 	return sentences(wait, setback(t, s))
 }

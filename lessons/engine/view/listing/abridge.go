@@ -2,21 +2,25 @@ package listing
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/lockstep-sim/lockstep/base/abridge"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 )
 
-// stepWord matches a word of a step or a statement. A literal is one word, even with spaces.
-var stepWord = regexp.MustCompile(`(?:'[^']*'|"[^"]*"|\S)+`)
+// spacedWord matches a word. A literal is one word, even with spaces.
+var spacedWord = regexp.MustCompile(`(?:'[^']*'|"[^"]*"|\S)+`)
 
-// Abridge shortens a step to a number of characters. It leaves out words in the middle, because an ending such as
-// FOR UPDATE matters. It cuts a word only if that is not enough.
-func Abridge(step string, most int) string {
+// Abridge shortens a value or a row of values to a number of characters. It leaves out words in the middle, and
+// cuts a word only if that is not enough.
+func Abridge(text string, most int) string {
 	const lastWords = 2
-	if utf8.RuneCountInString(step) <= most {
-		return step
+	if utf8.RuneCountInString(text) <= most {
+		return text
 	}
-	words := stepWord.FindAllString(step, -1)
+	words := spacedWord.FindAllString(text, -1)
 	end := len(words) - lastWords
 	for kept := end - 1; kept > 0; kept-- {
 		short := strings.Join(words[:kept], " ") + " … " + strings.Join(words[end:], " ")
@@ -24,5 +28,29 @@ func Abridge(step string, most int) string {
 			return short
 		}
 	}
-	return string([]rune(step)[:most-1]) + "…"
+	return string([]rune(text)[:most-1]) + "…"
+}
+
+// AbridgeSQL shortens the statements in the result of [Changes]. Both sides of a change are shortened alike, but
+// never where they differ.
+func AbridgeSQL(lines []catalog.CodeLine) []catalog.CodeLine {
+	const before, after = 0, 1
+	sides := make([][]string, 2)
+	for _, l := range lines {
+		if l.Sign != "+" {
+			sides[before] = append(sides[before], l.Text)
+		}
+		if l.Sign != "-" {
+			sides[after] = append(sides[after], l.Text)
+		}
+	}
+	short := slices.Clone(lines)
+	for i, l := range lines {
+		side := before
+		if l.Sign == "+" {
+			side = after
+		}
+		short[i].Text = abridge.Among(l.Text, sides, side, abridge.ForStep)
+	}
+	return short
 }

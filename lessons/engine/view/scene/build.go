@@ -64,7 +64,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 	} else {
 		r.Lines = lines.all
 	}
-	r.Lanes = lanesOf(x, rec.Plans, renewals)
+	r.Lanes = lanesOf(x, rec, renewals)
 	r.Occurrences = slices.Concat(
 		waitOccurrences(x, r.Waits),
 		requestOccurrences(x, about, past, r.Rows),

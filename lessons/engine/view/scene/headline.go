@@ -148,6 +148,9 @@ func holdersHeadline(m moment) Headline {
 	case timeline.SubjectCount:
 		return countHeadline(m)
 	case timeline.SubjectNone:
+		if m.topic.database != "" && slices.Contains(m.past.Header.Checks, conflictRule) {
+			return conflictHeadline(m)
+		}
 		return storedHeadline(m)
 	default:
 		return lockHeadline(m)

@@ -53,6 +53,23 @@ func blame(v trace.StepViolation, en, zh string, arguments ...int) i18n.Text {
 	return clipf(en, zh, clients...)
 }
 
+const conflictRule = "no-conflict-error"
+
+// conflictHeadline names the first of a scenario's own statements that has failed because of another client.
+func conflictHeadline(m moment) Headline {
+	h := Headline{Ask: i18n.New("Does a conflict end in an error?", "冲突会导致报错吗？")}
+	side := Side{Tone: ToneTruth, Label: i18n.New("errors from conflicts", "冲突导致的报错"), Value: i18n.New("none", "无")}
+	if v, broken := m.past.firstBroken(conflictRule); broken && v.Step <= m.world.Step {
+		e := m.past.Trace.Event(v.Step)
+		side = Side{
+			Tone: ToneWrong, Label: clipf("%s's %s fails with", "%s 的 %s 失败", e.Actor, e.Act().Verb), Value: Plain(string(e.Outcome)),
+		}
+		h.Tone = ToneWrong
+	}
+	h.Sides = []Side{side}
+	return h
+}
+
 // withBrokenRules keeps a headline from saying that all is well in an instant that breaks a
 // rule. From the step that breaks it, a headline that does not show the damage names it.
 func withBrokenRules(m moment, h Headline) Headline {

@@ -6,18 +6,22 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/base/verbs"
+	"github.com/lockstep-sim/lockstep/lessons/engine/view/catalog"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/sentence"
 	"github.com/lockstep-sim/lockstep/lessons/engine/view/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // lanesOf returns the lanes without their holds, tags and transactions.
-func lanesOf(x *index, plans map[string]string, renewals renewals) []Lane {
+func lanesOf(x *index, rec *catalog.Recording, renewals renewals) []Lane {
 	lanes := make([]Lane, len(x.lanes))
 	for i, head := range x.lanes {
 		lanes[i] = Lane{
-			Name: head.name, Short: shortNames(x.lanes, i), Role: head.role, Plan: planOf(x, plans, i),
+			Name: head.name, Short: shortNames(x.lanes, i), Role: head.role, Plan: planOf(x, rec.Plans, i),
 			Side: sidesOf(x, i), Value: valuesOf(x, i),
+		}
+		if alias := rec.Aliases[head.name.En]; alias != "" && head.role == trace.RoleClient {
+			lanes[i].Name, lanes[i].Short = clipf("%s %s", "%s %s", head.name, alias), []i18n.Text{head.name}
 		}
 	}
 	worded := make([]activity, len(lanes)) // an action lasts for many steps, and is worded once

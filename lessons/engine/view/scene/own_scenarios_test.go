@@ -178,3 +178,17 @@ client A[2] every 5ms: BEGIN; SELECT id FROM t WHERE id = 1 FOR UPDATE; work 20m
 		t.Errorf("the free row lies at %s", free)
 	}
 }
+
+func TestOfRecording_conflictHeadline(t *testing.T) {
+	got := shownFor(t, `store postgres
+sql CREATE TABLE users (id INT PRIMARY KEY, name TEXT, age INT)
+check no-conflict-error
+client W[2] every 5ms: INSERT INTO users VALUES (1, 'ann', 30)`)
+	lines := strings.Split(got, "\n")
+	for i, want := range map[int][]string{1: {"errors from conflicts", "none"}, len(lines) - 1: {"W2's INSERT fails with", "duplicate"}} {
+		_, headline, _ := strings.Cut(lines[i], " | ")
+		if !strings.Contains(headline, want[0]) || !strings.Contains(headline, want[1]) || strings.Contains(headline, "'ann'") {
+			t.Errorf("the headline is %q, want %q", headline, want)
+		}
+	}
+}

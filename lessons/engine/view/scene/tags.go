@@ -37,7 +37,7 @@ type transactions struct {
 func transactionsOf(x *index, about topic) transactions {
 	t := transactions{tags: make([][]Tag, len(x.lanes)), open: make([]Track[bool], len(x.lanes))}
 	if about.database != "" {
-		t.addOwn(x)
+		t.addOwn(x, about.used)
 	} else {
 		t.addLikes(x, about)
 	}

@@ -11,22 +11,23 @@ import (
 
 // topic says what a run is about, and thus which details its picture includes.
 type topic struct {
-	kind      string // a key of kinds
-	client    string // the client that the headline asks about; may be empty
-	resource  string // the one that the run is about; may be empty
-	database  string // see [timeline.Timeline.Database]
-	rule      string // the first of [history.ownRules], or ""
-	permits   int    // of a semaphore, or 0
-	lesson    bool   // its author has chosen what to narrate
-	ownNames  bool   // neither a lesson nor the board has named the resources
-	waking    bool   // the run checks how waiters are woken
-	lockIsRow bool   // in a run about likes, the lock is a row in their database
-	questions []int  // the steps of the trace that a reader is asked to predict
+	kind      string   // a key of kinds
+	client    string   // the client that the headline asks about; may be empty
+	resource  string   // the one that the run is about; may be empty
+	database  string   // see [timeline.Timeline.Database]
+	rule      string   // the first of [history.ownRules], or ""
+	permits   int      // of a semaphore, or 0
+	lesson    bool     // its author has chosen what to narrate
+	ownNames  bool     // neither a lesson nor the board has named the resources
+	waking    bool     // the run checks how waiters are woken
+	lockIsRow bool     // in a run about likes, the lock is a row in their database
+	questions []int    // the steps of the trace that a reader is asked to predict
+	used      []string // see [catalog.Recording.Used]
 }
 
 func topicOf(rec *catalog.Recording, past *history) topic {
 	t := topic{permits: rec.Focus.Permits, lesson: rec.Focus.Headline != "", resource: past.mainResource()}
-	t.database = past.Database
+	t.database, t.used = past.Database, rec.Used
 	if rules := past.ownRules(); len(rules) > 0 {
 		t.rule = rules[0]
 	}

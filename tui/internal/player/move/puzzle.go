@@ -77,7 +77,7 @@ func (m *Mover) saveWin() {
 func (m *Mover) showSaved(file string, onServer bool) {
 	command, call := "lockstep verify "+file, `scenarios.Verify(t, "testdata")`
 	if onServer {
-		command, call = command+" --database URL", `scenarios.VerifyOn(t, "testdata", url)`
+		command, call = command+" "+catalog.DatabaseFlag, `scenarios.VerifyOn(t, "testdata", url)`
 	}
 	m.display.Open(&display.Dialog{Keys: []screen.Key{m.display.CloseKey(txt.HintBack)}, Card: func() *card.Card {
 		c := m.display.NewCard(m.app.Text(textSaved), looks.Yours)
