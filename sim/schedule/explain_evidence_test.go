@@ -56,6 +56,8 @@ var claims = map[string]func(x evidence, m []string) bool{
 	"@ (?:got|read) #(?: from #)?. Then @ changed that to #, and @ went on with the old value.":     evidence.answerChanged,
 	"@ (?:got|read) #(?: from #)?. That came from its old snapshot, and the committed data gave #.": evidence.oldSnapshot,
 	"@ (?:got|read) #(?: from #)?. That missed a write that @ had not yet committed.":               evidence.uncommitted,
+
+	"After @'s read, @ changed the data: # went from # to #. @ went on with what it had read.": evidence.columnChanged,
 }
 
 var wildcards = strings.NewReplacer("@", "([AB])", "#", "(`[^`]*`|no row)", ".", `\.`)
@@ -164,6 +166,32 @@ func (x evidence) committedAnswer(query, before *trace.Event) string {
 	x.run = runOf(x.t, parse(x.t, "probe", src))
 	x.broken = x.run.Len()
 	return reply(x.last("Probe", trace.KindExec, "SELECT"))
+}
+
+func (x evidence) columnChanged(m []string) bool {
+	reader, writer, name, before, after := m[0], m[1], m[2], m[3], m[4]
+	set, violation := x.setting(reader, name+" = "+before), x.run.Event(x.broken)
+	column := slices.IndexFunc(set.AllKept(), func(v trace.Variable) bool { return v.Name == name })
+	if column < 0 || x.last(writer, trace.KindExec, "COMMIT|UPDATE").Step < set.Step {
+		return false
+	}
+	x.broken = set.Step
+	now := x.committedAnswer(x.last(reader, trace.KindExec, "SELECT"), violation)
+	return strings.Split(now, ", ")[column] == after
+}
+
+func TestCause_changedColumn(t *testing.T) {
+	sc := parse(t, "columns", `store postgres
+sql CREATE TABLE items (id INT PRIMARY KEY, price INT, stock INT)
+sql CREATE TABLE sales (id INT)
+sql INSERT INTO items VALUES (1, 5, 1)
+rule once <= 1: SELECT count(*) FROM sales
+client A: at 5ms UPDATE items SET stock = 0; INSERT INTO sales VALUES (1)
+client B: price, stock = SELECT price, stock FROM items; work 20ms; INSERT INTO sales VALUES (1)
+`)
+	if said := checkCause(t, sc, "once"); !strings.Contains(said, "`stock` went from `1` to `0`") {
+		t.Errorf("the cause is %q", said)
+	}
 }
 
 func reply(query *trace.Event) string {
