@@ -66,7 +66,10 @@ export function boardOf(view) {
     ...puzzle.moves.map(({ key, label }) => inputButton(view, key, label)),
     el("div.aids", ...tools.map((key) => inputButton(view, key, puzzle.inputs[key]))),
   );
-  const board = el("div.puzzle", el("div.stores", ...stores), clients, pad);
+  const data = el("div.stores", ...stores);
+  // On a phone, the stores scroll to leave room for long statements, so a keyboard must reach them.
+  if (graph.rows.some((row) => row.whole)) set(data, { tabindex: 0 });
+  const board = el("div.puzzle", data, clients, pad);
   const lengths = graph.columns.map(({ done = [], next, later = [] }) => done.length + +(next >= 0) + later.length);
   board.style.setProperty("--lines", `${Math.max(...lengths)}`);
   return board;
