@@ -39,7 +39,7 @@ func evidenceOf(r Run) *evidence {
 	for _, a := range v.trace.Header().Actors {
 		v.lanes[a.Name] = v.run.CrowdLane()
 		for i, lane := range v.run.Lanes {
-			if lane.Role == a.Role && (lane.Name.En == a.Name || a.Role == trace.RoleMonitor) {
+			if lane.Role == a.Role && (actorName(lane) == a.Name || a.Role == trace.RoleMonitor) {
 				v.lanes[a.Name] = i
 			}
 		}
@@ -217,4 +217,13 @@ func (v *evidence) lockDelay() float64 {
 		}
 	}
 	return 0
+}
+
+// actorName returns a lane's name without what a user's file calls the client of a puzzle.
+func actorName(lane scene.Lane) string {
+	if lane.Role != trace.RoleClient {
+		return lane.Name.En
+	}
+	name, _, _ := strings.Cut(lane.Name.En, " ")
+	return name
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
@@ -96,7 +97,7 @@ func checkPicture(t *testing.T, goal []string, p *catalog.Puzzle, board int, g *
 	}
 	checkGoal(t, r, goal, g.Won())
 	for _, c := range g.Clients() {
-		lane := slices.IndexFunc(r.Scene.Lanes, func(l scene.Lane) bool { return l.Name.En == c.Name })
+		lane := slices.IndexFunc(r.Scene.Lanes, func(l scene.Lane) bool { return l.Name.En == strings.TrimSpace(c.Name+" "+c.Alias) })
 		if lane < 0 {
 			t.Fatalf("%s has no lane", c.Name)
 		}

@@ -175,7 +175,7 @@ sql CREATE TABLE t (id INT PRIMARY KEY, s TEXT, n INT)
 sql INSERT INTO t VALUES (1, 'new', 5)
 client A: s, n, id = SELECT s, n, id FROM t; x, y = SELECT 1, 2; a, b = SELECT s, n FROM t WHERE id = 2; if b IS NULL stop`))
 	for _, want := range []string{
-		"s = 'new', n = 5, id = 1", "SELECT → x = 1, y = 2", "a = NULL, b = NULL", "b is NULL: returns early",
+		"s = 'new', n = 5, id = 1", "SELECT → x = 1, y = 2", "b = NULL, a = NULL", "b is NULL: returns early",
 	} {
 		if !slices.Contains(labels, want) {
 			t.Errorf("no label %q among %q", want, labels)

@@ -25,7 +25,7 @@ func (c claim) name() string {
 	if c.Lane == scene.None {
 		return ""
 	}
-	return c.run.Lanes[c.Lane].Name.En
+	return actorName(c.run.Lanes[c.Lane])
 }
 
 func (c claim) exec() *trace.Event { return c.part(c.e, trace.KindExec) }
