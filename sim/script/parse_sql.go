@@ -45,7 +45,7 @@ func findSQL(directive, text string, fromStart bool) (sql, remark int) {
 				return -1, at
 			}
 		}
-		if i < len(toks) && directive == "client" && sqlVerb(text[toks[i].pos.Col:]) != verbs.Unknown {
+		if i < len(toks) && directive == "client" && beginsSQL(text[toks[i].pos.Col:]) {
 			return toks[i].pos.Col, len(text)
 		}
 		for i < len(toks) && toks[i].text != ";" {
@@ -72,6 +72,8 @@ func narrowInPlace(text string) string {
 func prefixLength(toks []token) (n int) {
 	for n+1 < len(toks) {
 		switch word := toks[n].text; {
+		case strings.HasPrefix(word, "/*"):
+			return n
 		case assignmentLength(toks[n:]) > 0:
 			return n + assignmentLength(toks[n:])
 		case word == "at" || word == "after":
@@ -87,9 +89,17 @@ func prefixLength(toks []token) (n int) {
 	return min(n, len(toks))
 }
 
+// beginsSQL reports whether a step is a statement. A comment before its verb can go on in the next line.
+func beginsSQL(text string) bool {
+	return strings.HasPrefix(text, "/*") || sqlVerb(text) != verbs.Unknown
+}
+
 // sqlVerb returns the verb of the statement that begins a text, or [verbs.Unknown].
 func sqlVerb(text string) *verbs.Verb {
 	first := sqltext.Next(text, 0)
+	for first.IsRemark() || first.Kind == sqltext.Comment {
+		first = sqltext.Next(text, first.End)
+	}
 	second := sqltext.Next(text, first.End)
 	if second.Is("-") && second.At == first.End { // such as "set-up"
 		return verbs.Unknown
@@ -107,7 +117,7 @@ func (c *cursor) sql() Word {
 		return Word{}
 	}
 	c.next()
-	c.noNamedPlaceholder(t)
+	c.noPlaceholder(t)
 	for _, part := range sqltext.Tokens(t.text) {
 		switch name := part.Text[1:]; {
 		case part.Kind == sqltext.Placeholder && name != "", part.Kind == sqltext.Variable && name == "":
@@ -127,6 +137,11 @@ func (c *cursor) sql() Word {
 // sqlStep reads a step that is a statement.
 func (c *cursor) sqlStep(st *Step) {
 	v := sqlVerb(c.peek().text)
+	if v == verbs.Unknown {
+		c.fail(c.peek().pos, `only a plain /* comment */ can begin a step, and the first word of a statement must follow it: `+
+			`write "#" for other comments`)
+		return
+	}
 	w := c.sql()
 	st.Verb, st.Args = Word{Text: v.Name, Pos: w.Pos}, []Value{Value(w)}
 	if c.more() {

@@ -11,34 +11,55 @@ import (
 var beforeValue = strings.Fields("AND BETWEEN BY CASE DISTINCT ELSE FROM HAVING ILIKE IN INTERVAL LIKE LIMIT NOT OFFSET " +
 	"ON OR RETURNING SELECT THEN VALUES WHEN WHERE")
 
-// noNamedPlaceholder reports the first placeholder such as :amount, which only an application's library can fill in.
-func (c *cursor) noNamedPlaceholder(statement token) {
-	word, found := namedPlaceholder(sqltext.Tokens(statement.text))
-	if !found {
+// noPlaceholder reports the first placeholder such as :amount, which only an application's library can fill in.
+func (c *cursor) noPlaceholder(statement token) {
+	tokens := sqltext.Tokens(statement.text)
+	for i, t := range tokens {
+		written, name := placeholder(tokens[i:])
+		if written == "" || !expectsValue(tokens[:i]) {
+			continue
+		}
+		switch pos := statement.pos.after(statement.text[:t.At]); {
+		case name == "":
+			c.fail(pos, "write a value, a $variable or a $parameter in place of %s", written)
+		case c.p.variables[name] || slices.Contains(paramNames(c.p.scn.Parameters()), name):
+			c.fail(pos, "write $%s in place of %s", name, written)
+		default:
+			c.fail(pos, "write a value in place of %s, or $%s for a variable or a parameter of that name", written, name)
+		}
 		return
-	}
-	name, pos := word.Text, statement.pos.after(statement.text[:word.At])
-	if c.p.variables[name] || slices.Contains(paramNames(c.p.scn.Parameters()), name) {
-		c.fail(pos, "write $%s in place of :%[1]s", name)
-	} else {
-		c.fail(pos, "write a value in place of :%s, or $%[1]s for a variable or a parameter of that name", name)
 	}
 }
 
-// namedPlaceholder returns the name in the first ":name" that stands where a value belongs, at the offset of its colon.
-// The colons of casts, array slices, JSON objects, labels and ":=" do not count.
-func namedPlaceholder(tokens []sqltext.Token) (name sqltext.Token, found bool) {
-	for i := 1; i+1 < len(tokens); i++ {
-		before, colon, word := tokens[i-1], tokens[i], tokens[i+1]
-		if !colon.Is(":") || word.Kind != sqltext.Word || word.At != colon.End {
-			continue
+// placeholder returns the :name, %(name)s or %s with which some tokens begin, and its name. It returns "" for none.
+func placeholder(tokens []sqltext.Token) (written, name string) {
+	const longest = 5 // the tokens of %(name)s
+	for i, t := range tokens[:min(len(tokens), longest)] {
+		if i > 0 && t.At != tokens[i-1].End {
+			break
 		}
-		endsValue := before.Is(")") || before.Is("]")
-		beginsSlice := before.Is("[") && !tokens[max(i-2, 0)].Is("ARRAY")
-		if before.Kind == sqltext.Sign && !endsValue && !beginsSlice || slices.ContainsFunc(beforeValue, before.Is) {
-			word.At = colon.At
-			return word, true
+		written += t.Text
+		if t.Kind == sqltext.Word && name == "" {
+			name = t.Text
+		}
+		switch {
+		case written == "%s":
+			return written, ""
+		case name != "" && (written == ":"+name || written == "%("+name+")s"):
+			return written, name
 		}
 	}
-	return sqltext.Token{}, false
+	return "", ""
+}
+
+// expectsValue reports whether a value belongs after some tokens. A colon or a percent sign elsewhere is part of a
+// cast, an array slice, a JSON object, a label or a remainder.
+func expectsValue(tokens []sqltext.Token) bool {
+	if len(tokens) == 0 {
+		return false
+	}
+	last := tokens[len(tokens)-1]
+	endsValue := last.Is(")") || last.Is("]")
+	beginsSlice := last.Is("[") && !tokens[max(len(tokens)-2, 0)].Is("ARRAY")
+	return last.Kind == sqltext.Sign && !endsValue && !beginsSlice || slices.ContainsFunc(beforeValue, last.Is)
 }

@@ -36,6 +36,9 @@ var pastedSQL = map[string][]string{
 	"client A:\n  UPDATE t SET\n   title = 'a\n\nb';\n  release":                 {"UPDATE t SET\n   title = 'a\n\nb'"},
 	"client A:\n\tSELECT 1\n\t\tFROM t\n\t\t;\n\t-- c\n\tCOMMIT":                 {"SELECT 1\n\t\tFROM t", "COMMIT"},
 	"client A:\n  select\n    a\n  from\n    t\n  where b;\n  try":               {"select\n    a\n  from\n    t\n  where b"},
+	"client A: /* a; # it's */ SELECT 1; n = /*a='b',c*/select 2":                {"/* a; # it's */ SELECT 1", "/*a='b',c*/select 2"},
+	"client A: /*a='b'*/ BEGIN; at 1s /* a */ /* b */ COMMIT":                    {"/*a='b'*/ BEGIN", "/* a */ /* b */ COMMIT"},
+	"client A:\n  /* load\nCoupon */ select\n    1;\n  /* c */\n  COMMIT":        {"/* load\nCoupon */ select\n    1", "/* c */\n  COMMIT"},
 	"client A: SELECT\n 1; SELECT 2":                                             {"SELECT\n 1", "SELECT 2"},
 	"client A: SELECT 1\n FROM t; SELECT 2":                                      {"SELECT 1\n FROM t", "SELECT 2"},
 	"client A: at 1s n = SELECT 1; if n = 'a; b' SELECT $n or-continue":          {"SELECT 1", "SELECT $n"},
@@ -81,7 +84,7 @@ func checkKeepsSQL(t *testing.T, s *Scenario) {
 func TestFormat_randomSQL(t *testing.T) {
 	sweep.Wide(t)
 	pieces := []string{
-		"SELECT", " select ", "; COMMIT", "; n = SELECT", "; work 1s", ";\n    BEGIN", ";\n  SELECT", ";", " x", " 1", "(", ")", "(\n)",
+		"SELECT", " select ", "; COMMIT", "; /* c */\n  COMMIT", "; n = SELECT", "; work 1s", ";\n    BEGIN", ";\n  SELECT", ";", " x", " 1", "(", ")", "(\n)",
 		"'a;b'", "'\n'", " -- c", " # c", "--1", " #>", "/* ; */", " or-continue", "，", "\n", "\n ", "\n  ", "\n\t", "\n      ", "\n      y", "\nFROM",
 	}
 	random, valid := rand.New(rand.NewPCG(1, 2)), 0
@@ -115,6 +118,13 @@ func TestParse_mistakesInSQL(t *testing.T) {
 		"client A: n = SELECT 1; SELECT ARRAY[:n]":              "2:38: write $n in place of :n",
 		"param id=7\nclient A: SELECT 1 WHERE id=:id::int":      "3:29: write $id in place of :id",
 		"client A: SELECT 1\n  LIMIT :most\nparam most=1":       "3:9: write a value in place of :most, or $most for",
+		"client A: SELECT 1 WHERE id = %(id_1)s":                "2:31: write a value in place of %(id_1)s, or $id_1 for",
+		"client A: n = SELECT 1; SELECT (%(n)s::int)":           "2:33: write $n in place of %(n)s",
+		"client A: SELECT 1 LIMIT %s":                           "2:26: write a value, a $variable or a $parameter in place of %s",
+		"client A: /* c */ acquire":                             "2:11: only a plain /* comment */ can begin a step",
+		"client A: /* c */ n = SELECT 1":                        "2:11: only a plain /* comment */ can begin a step",
+		"client A: /*!80000 DO */ SELECT 1":                     "2:11: only a plain /* comment */ can begin a step",
+		"client A: /* c SELECT 1":                               "2:11: this quote or comment is not closed",
 		"client A: SELECT $i":                                   "2:18: $i is the number of a group's member",
 		"client A: n = BEGIN":                                   "2:15: BEGIN has no result",
 		"client A: a, b, a = SELECT 1, 2, 3":                    `2:17: "a" is named twice`,
@@ -143,10 +153,11 @@ func TestParse_mistakesInSQL(t *testing.T) {
 	}
 }
 
-func TestParse_colonsThatAreNoPlaceholders(t *testing.T) {
+func TestParse_signsThatAreNoPlaceholders(t *testing.T) {
 	for _, statement := range []string{
 		"SELECT 1::n", "SELECT a[1:n], a[:n], a[$n :n], a[(1):n], a[b[1]:n], a[m:n]", `SELECT ':n', ":n" /* :n */`,
 		"SET @a:=n, @b :=n", "SELECT JSON_OBJECT('a':n, k :n)", "CREATE PROCEDURE p() n:LOOP LEAVE n", "SELECT 1 -- :n",
+		"SELECT n %s, (n)%s, 7%(n)s, $n %s, n LIKE '%s'",
 	} {
 		mustParse(t, withSQL+"client A: n = SELECT 1; "+statement)
 	}

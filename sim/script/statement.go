@@ -20,25 +20,27 @@ type statement struct {
 // the statement's last line, now the current one, goes on.
 //
 // A statement ends at a semicolon or at a suffix of the language. Otherwise it continues while a quote or a bracket
-// is open, or while the next line is indented deeper than its first or begins a clause.
+// is open, while it has only remarks, or while the next line is indented deeper than its first or begins a clause.
 func (p *parser) takeStatement(col int) (st statement, next int) {
 	text, depth := p.rest(), indentOf(p.input[p.n])
 	var brackets []int
 	var trailing []sqltext.Token
 	from, to := -1, col
+	onlyRemarks := false
 	t := sqltext.Next(text, col)
 	for ; t.Kind != sqltext.End; t = sqltext.Next(text, t.End) {
 		if t.Kind == sqltext.Comment {
 			trailing = append(trailing, t)
 			continue
 		}
-		if len(brackets) == 0 && !continues(text, to, t, depth) {
+		if len(brackets) == 0 && !onlyRemarks && !continues(text, to, t, depth) {
 			trailing = nil // they are read as lines of their own
 			break
 		}
 		if t.Is(";") || len(brackets) == 0 && isSuffix(text, t) {
 			break
 		}
+		onlyRemarks = t.IsRemark() && (from < 0 || onlyRemarks)
 		if from < 0 {
 			from, st.comments = t.At, commentTexts(trailing)
 		}
@@ -183,8 +185,9 @@ func (st Step) continuationIndent() (least int) {
 		return 0
 	}
 	statement, open, end := st.Args[0].Text, 0, 0
-	for _, t := range sqltext.Tokens(statement) {
-		if i := strings.LastIndexByte(statement[end:t.At], '\n'); i >= 0 && open == 0 && !slices.ContainsFunc(clauses, t.Is) {
+	for n, t := range sqltext.Tokens(statement) {
+		i := strings.LastIndexByte(statement[end:t.At], '\n')
+		if n > 0 && i >= 0 && open == 0 && !slices.ContainsFunc(clauses, t.Is) {
 			if width := indentOf(statement[end+i+1:]); least == 0 || width < least {
 				least = width
 			}

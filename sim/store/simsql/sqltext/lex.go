@@ -139,10 +139,22 @@ func (t Token) Unquoted() string {
 	return strings.ReplaceAll(t.Text[1:len(t.Text)-1], quote+quote, quote)
 }
 
-// Tokens returns the tokens of a statement, without those of the kind [Comment]. Callers must not change them.
+// IsRemark reports whether the token is a [Block] that all servers skip. MySQL runs /*!, MariaDB runs /*M!, /*+ is a
+// hint, and only PostgreSQL nests comments.
+func (t Token) IsRemark() bool {
+	if t.Kind != Block {
+		return false
+	}
+	body := t.Text[len("/*"):]
+	return !strings.HasPrefix(body, "!") && !strings.HasPrefix(body, "M!") && !strings.HasPrefix(body, "+") &&
+		!strings.Contains(body, "/*")
+}
+
+// Tokens returns the tokens of a statement, without those of the kind [Comment], and without the remarks before its
+// first word. Callers must not change them.
 var Tokens = memo.Of(func(text string) (out []Token) {
 	for t := Next(text, 0); t.Kind != End; t = Next(text, t.End) {
-		if t.Kind != Comment {
+		if t.Kind != Comment && (out != nil || !t.IsRemark()) {
 			out = append(out, t)
 		}
 	}

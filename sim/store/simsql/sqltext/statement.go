@@ -33,7 +33,7 @@ func Replace(statement string, lines bool, value func(n int) string) string {
 	var out strings.Builder
 	n, end := 0, 0
 	for i, t := range Tokens(statement) {
-		if lines && strings.Contains(statement[end:t.At], "\n") {
+		if i > 0 && lines && strings.Contains(statement[end:t.At], "\n") {
 			out.WriteByte('\n')
 		} else if i > 0 && t.At > end {
 			out.WriteByte(' ')
