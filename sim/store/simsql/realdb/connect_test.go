@@ -90,3 +90,22 @@ func TestConnect_silentServer(t *testing.T) {
 		})
 	}
 }
+
+// None of these URLs gets as far as a connection.
+func TestConnect_urlsOfOtherLibraries(t *testing.T) {
+	for url, want := range map[string]string{
+		"postgresql+psycopg://me:sesame@127.0.0.1:1/shop":                 `begin the URL with postgres://, without the "+"`,
+		"mysql+pymysql://me:sesame@127.0.0.1:1/shop?charset=utf8mb4":      `begin the URL with mysql://, without the "+"`,
+		"mysql2://me:sesame@127.0.0.1:1/shop":                             "begin the URL with mysql://",
+		"jdbc:postgresql://127.0.0.1:1/shop?user=me&password=sesame":      "write postgres://USER:PASSWORD@HOST:PORT in place of JDBC's",
+		"JDBC:mariadb://127.0.0.1:1/shop?user=me&password=sesame#%":       "write mysql://USER:PASSWORD@HOST:PORT in place of JDBC's",
+		"postgresql://me:sesame@127.0.0.1:1/shop?schema=public":           "parameter schema: remove it",
+		"mysql://me:sesame@127.0.0.1:1/shop?connection_limit=5&sesame=on": "remove all parameters but tls",
+		"mysql+me:sesame@127.0.0.1:1":                                     "begin the URL with mysql://",
+	} {
+		_, err := realdb.Connect(t.Context(), url)
+		if got := fmt.Sprint(err); !strings.Contains(got, want) || strings.Contains(got, "sesame") {
+			t.Errorf("%s: got %s, want %s", url, got, want)
+		}
+	}
+}

@@ -104,8 +104,11 @@ func mysqlDialer(a lock.Address, _ string) (dialer, error) {
 	if _, err := mysql.NewConnector(base); err != nil && errHost == nil {
 		return nil, errors.New("tls must be true, false, preferred or skip-verify")
 	}
-	if err := cmp.Or(errHost, a.Params.Err()); err != nil {
-		return nil, aboutURL(a.Redact(err))
+	if errHost != nil {
+		return nil, aboutURL(a.Redact(errHost))
+	}
+	if err := a.Params.Err(); err != nil {
+		return nil, fmt.Errorf("remove all parameters but tls from the URL: %w", aboutURL(a.Redact(err)))
 	}
 	return func(ctx context.Context, database string, matched bool) (conn, error) {
 		cfg := base.Clone()

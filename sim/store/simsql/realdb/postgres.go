@@ -92,7 +92,8 @@ func postgresDialer(a lock.Address, rawURL string) (dialer, error) {
 		case name == "options":
 			return nil, errors.New("lockstep does not pass on options= in the URL, or PGOPTIONS: write SET as a client's step")
 		case name != "timezone" && !ignorable.MatchString(name+"="+base.RuntimeParams[name]):
-			return nil, a.Redact(fmt.Errorf("the URL has the unknown or unsupported parameter %s", sqltext.Printable(name)))
+			const unknown = "the URL has the unknown or unsupported parameter %s: remove it, and any other that is meant for an ORM or a pool"
+			return nil, a.Redact(fmt.Errorf(unknown, sqltext.Printable(name)))
 		case name != "timezone": // from PGTZ
 			delete(base.RuntimeParams, name)
 		}

@@ -71,13 +71,36 @@ var errClosed = fmt.Errorf("%w is closed: %w", ErrServer, context.Canceled)
 func StoreOf(url string) (string, error) {
 	a, err := lock.ParseAddress(url)
 	store := map[string]string{"postgres": "postgres", "postgresql": "postgres", "mysql": "mysql"}[a.Scheme]
-	switch {
+	switch foreign := foreignURL(url); {
+	case store == "" && foreign != nil:
+		return "", foreign
 	case strings.Contains(url, "://") && err != nil:
 		return "", aboutURL(err)
 	case store == "" || len(a.Hosts) != 1:
 		return "", errors.New("the URL must have the form postgres://USER:PASSWORD@HOST:PORT or mysql://USER:PASSWORD@HOST:PORT")
 	}
 	return store, nil
+}
+
+// foreignURL says what to write in place of a URL of JDBC, SQLAlchemy or Rails, or returns nil for any other.
+// It repeats nothing of the URL, in which a password could be anywhere.
+func foreignURL(url string) error {
+	rest, isJDBC := strings.CutPrefix(strings.ToLower(url), "jdbc:")
+	scheme, _, _ := strings.Cut(rest, "://")
+	product, _, hasDriver := strings.Cut(scheme, "+")
+	store := map[string]string{
+		"postgres": "postgres", "postgresql": "postgres", "postgis": "postgres",
+		"mysql": "mysql", "mysql2": "mysql", "trilogy": "mysql", "mariadb": "mysql",
+	}[product]
+	switch {
+	case store == "":
+		return nil
+	case isJDBC:
+		return fmt.Errorf("write %s://USER:PASSWORD@HOST:PORT in place of JDBC's URL, without its parameters", store)
+	case hasDriver:
+		return fmt.Errorf(`begin the URL with %s://, without the "+" and the driver's name`, store)
+	}
+	return fmt.Errorf("begin the URL with %s://", store)
 }
 
 // aboutURL removes the words about a lock from an error of package lock.
