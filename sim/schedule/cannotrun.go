@@ -38,6 +38,9 @@ func cannotRun(ctx context.Context, sc *script.Scenario, b *Board, err error) er
 		if kind, _, isPlain := strings.Cut(b.params["kind"], "/plain"); isPlain {
 			advice += fmt.Sprintf("; or use the production lock for %s, whose acquire is one step", kind)
 		}
+		if obstacle := b.tape.Obstacle(); obstacle != "" {
+			advice = fmt.Sprintf(`because of "%s", the search has to try every order separately. Do without that, or %s`, obstacle, advice)
+		}
 	case errors.Is(err, errTooLong):
 		advice = shortenIt
 	}

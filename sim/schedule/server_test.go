@@ -61,6 +61,7 @@ func TestOnServer_postgres(t *testing.T) {
 			t.Error(err)
 		}
 	})
+	t.Run("names the obstacle", func(t *testing.T) { testObstacle(ctx, t) })
 	t.Run("falls back", func(t *testing.T) { testFallBack(ctx, t) })
 	t.Run("cache", func(t *testing.T) { testCacheOn(ctx, t, pg.DSN()) })
 	t.Run("keeps the server", func(t *testing.T) {
@@ -173,6 +174,24 @@ func testVerdictsOn(ctx context.Context, t *testing.T, store, uuid, now, random 
 				t.Errorf("got %s, want %s", got, c.want)
 			}
 		})
+	}
+}
+
+func testObstacle(ctx context.Context, t *testing.T) {
+	sc := parse(t, jobs("postgres", "SELECT md5('a'); "+claim))
+	boards, err := ownBoards(sc)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := solving{sc: sc, tape: realdb.NewTape(realdb.From(ctx))}
+	for _, b := range slices.Backward(boards) {
+		if _, _, err := s.asWritten(ctx, b); err != nil {
+			t.Fatal(err)
+		}
+		refused := cannotRun(ctx, sc, b, errTooLarge).Error()
+		if strings.Contains(refused, "because of") != (b.Variant == "fix") || b.Variant == "fix" && !strings.Contains(refused, `"md5"`) {
+			t.Errorf("variant %s: %s", b.Variant, refused)
+		}
 	}
 }
 

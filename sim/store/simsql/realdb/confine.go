@@ -49,7 +49,7 @@ func (db *DB) confine(text string) error {
 	if serverWide[db.dialect.store].MatchString(outline) {
 		return &simsql.Refusal{Why: "this would change the server beyond lockstep's scratch database: remove the statement"}
 	}
-	tokens := slices.DeleteFunc(slices.Clone(sqltext.Tokens(text)), func(t sqltext.Token) bool { return t.Kind == sqltext.Block })
+	tokens := withoutComments(text)
 	for i := 0; i+2 < len(tokens); i++ {
 		database := nameOf(tokens[i])
 		if !tokens[i+1].Is(".") || !slices.Contains(db.server.others, database) {

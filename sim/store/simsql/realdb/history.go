@@ -86,7 +86,7 @@ func statementEntry(f *frame, before *view, t traits) entry {
 	e := entry{in.number, other, keyOf(in.statement) + ": " + outcome}
 	outline, open := sqltext.Outline(in.statement.Text), before.session(in.number).state.State != ""
 	switch {
-	case !t.simple:
+	case !t.simple():
 	case held && t.volatile && t.onPostgres: // it fixes the value of its now(), as a BEGIN does
 	case held:
 		e.class = uncommitted

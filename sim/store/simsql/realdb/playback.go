@@ -43,6 +43,7 @@ func (t *Tape) play(ctx context.Context, cfg Config) (simsql.Database, error) {
 		}
 		p.track = t.addTrack(key, p.track)
 	}
+	t.latest.Store(p.track)
 	p.deliver(p.track.start)
 	return p, nil
 }
@@ -188,7 +189,7 @@ func (s *playedSession) Do(st simsql.Statement, done func(simsql.Answer)) {
 	if s.number == unused {
 		s.number, p.sessions = len(p.sessions), append(p.sessions, s)
 	}
-	if s.State().State != "" || p.track.simple && !writes.MatchString(sqltext.Outline(st.Text)) {
+	if s.State().State != "" || p.track.simple() && !writes.MatchString(sqltext.Outline(st.Text)) {
 		st.Hold = false // it would have no effect, so the runs with and without it can share this frame
 	}
 	s.done = done

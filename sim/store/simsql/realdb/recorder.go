@@ -90,7 +90,7 @@ func (r *recorder) close() {
 func (r *recorder) start() (*frame, error) {
 	file := r.file // the track outlasts r
 	r.setTraits(traits{
-		simple: r.db.isSimple(file), volatile: r.masks.needed, onPostgres: r.db.dialect == &postgres,
+		obstacle: r.db.obstacle(file), volatile: r.masks.needed, onPostgres: r.db.dialect == &postgres,
 		dependsOnTime: memo.Of(func(stamped string) bool {
 			return dependsOnTime(file, strings.FieldsFunc(stamped, func(c rune) bool { return c == '\n' }))
 		}),
@@ -99,7 +99,7 @@ func (r *recorder) start() (*frame, error) {
 	return r.newFrame(input{})
 }
 
-func (r *recorder) setTraits(t traits) { r.traits, r.db.anyStatementShows = t, !t.simple }
+func (r *recorder) setTraits(t traits) { r.traits, r.db.anyStatementShows = t, !t.simple() }
 
 // record returns the frame of an input that follows the frames which a run has played.
 func (r *recorder) record(played []*frame, in input) (*frame, error) {
@@ -218,8 +218,8 @@ func (r *recorder) answered(number int, st simsql.Statement, a simsql.Answer) {
 		return
 	}
 	out := output{kind: answerStatement, number: number, answer: r.masks.forSession(number, a)}
-	if a.Err == nil && r.isRepeatable(st) {
-		r.queries = append(r.queries, st)
+	if whole, _ := simsql.WithoutLimits(st); a.Err == nil && r.isRepeatable(whole) {
+		r.queries = append(r.queries, st, whole) // the second shows whether a commit has only moved rows
 	}
 	out.view = r.look()
 	if r.looking && a.Err == nil && a.Query {
@@ -248,7 +248,7 @@ func hasUnfitValue(st simsql.Statement, err error) bool {
 // isRepeatable reports whether the observer can ask a client's query, and gets the same answer from the same data.
 func (r *recorder) isRepeatable(st simsql.Statement) bool {
 	outline := sqltext.Outline(withoutLockingClause(st.Text))
-	return r.traits.simple && isPlainRead(outline) && !unrepeatable.MatchString(outline)
+	return r.traits.simple() && isPlainRead(outline) && !unrepeatable.MatchString(outline)
 }
 
 func (r *recorder) sessionEnded(why string, s simsql.Session) {

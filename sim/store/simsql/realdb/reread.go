@@ -1,6 +1,7 @@
 package realdb
 
 import (
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -32,16 +33,21 @@ func onlyReads(outline string) bool {
 }
 
 // Reread implements simsql.Rereader. It asks on the observer's connection, which sees neither the session's
-// own changes nor its settings. So it gives up if there may be any.
+// own changes nor its settings. So it gives up if there may be any. It also gives up if a LIMIT leaves out rows, since
+// the server may then pick others from the same data.
 func (s *session) Reread(st simsql.Statement) (simsql.Answer, bool) {
 	st.Text = withoutLockingClause(st.Text)
-	outline := sqltext.Outline(st.Text)
+	whole, limited := simsql.WithoutLimits(st)
+	outline := sqltext.Outline(whole.Text)
 	mayDiffer := s.open && s.began != s.db.version
 	repeats := onlyReads(outline) && !unrepeatable.MatchString(outline) && !volatile.MatchString(outline)
 	if !mayDiffer || !repeats || s.changed || s.configured || sqltext.LocksRows.MatchString(outline) {
 		return simsql.Answer{}, false
 	}
 	a := s.db.observe(st)
+	if limited && !reflect.DeepEqual(a, s.db.observe(whole)) {
+		return simsql.Answer{}, false
+	}
 	return a, a.Err == nil
 }
 
@@ -54,7 +60,7 @@ func withoutLockingClause(query string) string {
 			depth++
 		case t.Is(")"):
 			depth--
-		case depth == 0 && t.Is("FOR") && !unrepeatable.MatchString(sqltext.Outline(query)):
+		case depth == 0 && t.Is("FOR") && !unrepeatable.MatchString(sqltext.Outline(query[t.At:])):
 			return query[:t.End-len(t.Text)]
 		}
 	}

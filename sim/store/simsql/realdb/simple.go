@@ -11,14 +11,26 @@ import (
 
 // traits is what the histories of a file depend on, besides their entries.
 type traits struct {
-	// simple means that the file uses only what is listed below: transactional tables, READ COMMITTED or REPEATABLE READ,
-	// and harmless functions. A query without a locking clause then neither waits, nor sees or changes anything that is
-	// uncommitted. Whatever is not listed only makes a search slower.
-	simple bool
+	// obstacle is the first word or statement that keeps the file from being simple; see [traits.simple].
+	obstacle string
 	// volatile means that the file calls a function such as now(). On PostgreSQL, that is the time of BEGIN.
 	volatile, onPostgres bool
 	// dependsOnTime is the function [dependsOnTime] for the file, with a cache. It takes a column on each line.
 	dependsOnTime func(stamped string) bool
+}
+
+// simple reports whether the file uses only what is listed below: transactional tables, READ COMMITTED or REPEATABLE READ,
+// and harmless functions. A query without a locking clause then neither waits, nor sees or changes anything that is
+// uncommitted. Whatever is not listed only makes a search slower.
+func (t traits) simple() bool { return t.obstacle == "" }
+
+// Obstacle returns what turns off the search's shortcuts for the variant that has played the tape last: a word such as
+// DATE_FORMAT, or the start of a statement. It returns "" if the shortcuts are on, or if t is nil.
+func (t *Tape) Obstacle() string {
+	if t == nil || t.latest.Load() == nil {
+		return ""
+	}
+	return t.latest.Load().obstacle
 }
 
 const simpleLevel = `ISOLATION LEVEL (READ COMMITTED|REPEATABLE READ)`
@@ -38,7 +50,8 @@ var (
 var (
 	// simpleKeywords may stand anywhere in a statement about rows.
 	simpleKeywords = strings.Fields(`SELECT INSERT UPDATE DELETE REPLACE WITH AS FROM INTO VALUES SET WHERE GROUP ORDER BY HAVING
-		LIMIT OFFSET ASC DESC NULLS FIRST LAST DISTINCT ALL ANY UNION JOIN INNER LEFT RIGHT OUTER CROSS ON USING RETURNING ONLY
+		LIMIT OFFSET FETCH ROW ROWS ASC DESC NULLS FIRST LAST DISTINCT ALL ANY UNION JOIN INNER
+		LEFT RIGHT OUTER CROSS ON USING RETURNING ONLY
 		AND OR NOT IN IS NULL TRUE FALSE BETWEEN LIKE ILIKE EXISTS CASE WHEN THEN ELSE END DEFAULT DUAL FILTER
 		FOR NO KEY SHARE OF NOWAIT SKIP LOCKED LOCK MODE IGNORE DUPLICATE CONFLICT CONSTRAINT DO NOTHING EXCLUDED
 		INT INTEGER BIGINT NUMERIC DECIMAL TEXT VARCHAR CHAR BOOLEAN JSON JSONB DATE TIMESTAMP TIMESTAMPTZ
@@ -58,42 +71,64 @@ func isPlainRead(outline string) bool {
 		!slices.ContainsFunc(strings.Fields(outline), hasEffect)
 }
 
-// isSimple reports whether a file is simple. Its tables must exist.
-func (db *DB) isSimple(f File) bool {
+// obstacle returns the first word or statement that keeps a file from being simple, or "". Its tables must exist.
+func (db *DB) obstacle(f File) string {
 	if db.cfg.Isolation == "serializable" {
-		return false
+		return "isolation=serializable"
 	}
 	for _, st := range f.Schema {
-		if !isSimpleSchema(sqltext.Outline(st.Text)) {
-			return false
+		if found := schemaObstacle(st.Text); found != "" {
+			return found
 		}
 	}
 	db.listTables()
 	if db.anyStatementShows {
-		return false
+		return "a table that is not InnoDB"
 	}
-	isOther := func(st simsql.Statement) bool { return !isSimpleStep(st.Text, db.tables) }
-	return !slices.ContainsFunc(slices.Concat(f.Rules, f.Steps), isOther)
-}
-
-func isSimpleSchema(outline string) bool {
-	for _, call := range volatile.FindAllString(outline, -1) { // in a column's default
-		if !slices.Contains(effectFunctions, strings.TrimSuffix(call, " (")) {
-			return false
+	for _, st := range slices.Concat(f.Rules, f.Steps) {
+		if found := stepObstacle(st.Text, db.tables); found != "" {
+			return found
 		}
 	}
-	return simpleSchema.MatchString(outline)
+	return ""
 }
 
-// isSimpleStep reports whether a client's statement has a listed form, or is about rows and has only known words.
-// An unknown word could name a sequence, a system table or a function with any effect.
-func isSimpleStep(statement string, tables []table) bool {
+// schemaObstacle returns the first words of an sql line that has no listed form, or its first unlisted function, or "".
+func schemaObstacle(statement string) string {
 	outline := sqltext.Outline(statement)
-	if executable.MatchString(statement) { // an outline leaves it out
-		return false
+	if !simpleSchema.MatchString(outline) {
+		return firstWords(statement)
+	}
+	for _, call := range volatile.FindAllString(outline, -1) { // in a column's default
+		if name := strings.TrimSuffix(call, " ("); !slices.Contains(effectFunctions, name) {
+			return name
+		}
+	}
+	return ""
+}
+
+// firstWords returns enough of a statement for a reader to find it.
+func firstWords(statement string) string {
+	const shown = 6
+	words := strings.Fields(simsql.OneLine(statement))
+	if len(words) > shown {
+		words = append(words[:shown], "…")
+	}
+	return strings.Join(words, " ")
+}
+
+// stepObstacle returns "" if a client's statement has a listed form, or is about rows and has only known words. Otherwise
+// it returns the unknown word, which could name a sequence, a system table or a function with any effect.
+func stepObstacle(statement string, tables []table) string {
+	outline := sqltext.Outline(statement)
+	if comment := executable.FindString(statement); comment != "" { // an outline leaves it out
+		return sqltext.Printable(comment)
+	}
+	if simpleBegin.MatchString(outline) || simpleEnd.MatchString(outline) || simpleOther.MatchString(outline) {
+		return ""
 	}
 	if !aboutRows.MatchString(outline) {
-		return simpleBegin.MatchString(outline) || simpleEnd.MatchString(outline) || simpleOther.MatchString(outline)
+		return firstWords(statement)
 	}
 	var tableNames, columns []string
 	for _, t := range tables {
@@ -102,38 +137,20 @@ func isSimpleStep(statement string, tables []table) bool {
 			columns = append(columns, strings.ToUpper(unquoted(quoted)))
 		}
 	}
-	tokens := sqltext.Tokens(statement)
+	tokens := withoutComments(statement)
 	listed := slices.Concat(simpleKeywords, pureFunctions, effectFunctions, tableNames)
-	names := slices.Concat(columns, aliases(tokens, tableNames))
+	names := slices.Concat(columns, aliases(tokens, tableNames, columns))
 	for i, t := range tokens {
-		name, isCall := identifier(t), i+1 < len(tokens) && tokens[i+1].Is("(")
+		name, isCall := identifier(t), tokens.at(i+1).Is("(")
 		switch {
 		case t.Kind == sqltext.Quoted && slices.Contains(effectFunctions, name) && isCall: // an outline would hide it
-			return false
+			return sqltext.Printable(t.Text)
 		case name == "", slices.Contains(listed, name):
 		case isCall, !slices.Contains(names, name):
-			return false
+			return sqltext.Printable(t.Text)
 		}
-	}
-	return true
-}
-
-// identifier returns the keyword or the name that a token spells, in capitals, or "" for any other token.
-func identifier(t sqltext.Token) string {
-	if t.Kind == sqltext.Word || t.Kind == sqltext.Quoted && (t.Text[0] == '"' || t.Text[0] == '`') {
-		return strings.ToUpper(nameOf(t))
 	}
 	return ""
-}
-
-// aliases returns the words that a statement defines: those after AS, WITH or a table's name.
-func aliases(tokens []sqltext.Token, tables []string) (defined []string) {
-	for i := 1; i < len(tokens); i++ {
-		if before := identifier(tokens[i-1]); before == "AS" || before == "WITH" || slices.Contains(tables, before) {
-			defined = append(defined, identifier(tokens[i]))
-		}
-	}
-	return defined
 }
 
 // unquoted returns a column's name without the quotes of [table].

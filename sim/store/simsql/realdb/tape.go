@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
@@ -22,6 +23,7 @@ type Tape struct {
 	tick   time.Duration // how far MySQL's clock moves with each input
 	mu     sync.Mutex    // guards tracks, and the maps of each track and its points
 	tracks map[string]*track
+	latest atomic.Pointer[track] // that a run has played
 }
 
 // NewTape returns an empty tape for a server.

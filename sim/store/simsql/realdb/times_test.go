@@ -54,27 +54,3 @@ func TestDependsOnTime(t *testing.T) {
 		}
 	}
 }
-
-func TestIsSimpleStep(t *testing.T) {
-	tables := []table{{name: "t", key: []string{"id"}, values: []string{`"Status"`, "snapshot"}}}
-	for statement, want := range map[string]bool{
-		`SELECT a.id, "a"."Status" AS s FROM "t" a WHERE id IN (1, $n) FOR UPDATE SKIP LOCKED`: true,
-		`INSERT INTO "t" (id) VALUES (1) ON CONFLICT (id) DO NOTHING`:                          true,
-		"BEGIN ISOLATION LEVEL REPEATABLE READ":                                                true,
-
-		"BEGIN ISOLATION LEVEL SERIALIZABLE":                     false,
-		"START TRANSACTION WITH CONSISTENT SNAPSHOT":             false,
-		"START TRANSACTION /*!40100 WITH CONSISTENT SNAPSHOT */": false,
-		"SELECT xmax FROM t":                                     false,
-		"SELECT count(*) FROM t, pg_locks":                       false,
-		"SELECT snapshot(id) FROM t":                             false,
-		`SELECT "pg_try_advisory_lock"(1)`:                       false,
-		"SELECT id FROM t /*!80000 FOR UPDATE */":                false,
-		"SELECT @n := id FROM t":                                 false,
-		"LOCK TABLE t":                                           false,
-	} {
-		if got := isSimpleStep(statement, tables); got != want {
-			t.Errorf("%s: got %v", statement, got)
-		}
-	}
-}

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
-	"github.com/lockstep-sim/lockstep/base/verbs"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -19,11 +18,10 @@ func (n *Node) noteMissed(e *trace.Event, c *conn, op trace.Op, s simsql.Stateme
 		return
 	}
 	outline := sqltext.Outline(s.Text)
-	takesLocks := sqltext.Locks.MatchString(outline) || verbs.UnlockingSQL.MatchString(outline)
-	if takesLocks || strings.Contains(outline, "SKIP LOCKED") {
+	if takesOrFreesLock(outline) || strings.Contains(outline, "SKIP LOCKED") {
 		return
 	}
-	n.watch(e, s)
+	n.watch(e, c, s, a)
 	result := e.Answer()
 	if latest, known := c.session.(simsql.Rereader).Reread(s); known && !sameRows(latest, a) {
 		result.Latest = rowsText(latest)

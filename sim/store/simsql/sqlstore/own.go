@@ -90,7 +90,7 @@ func ownOp(s simsql.Statement, outline string) trace.Op {
 		return data
 	case verb == "UPDATE", verb == "DELETE", verb == "REPLACE", verb == "MERGE":
 		return data
-	case sqltext.Locks.MatchString(outline), verbs.UnlockingSQL.MatchString(outline):
+	case takesOrFreesLock(outline):
 		return lockingOp(outline)
 	default:
 		return trace.Op{}
@@ -112,23 +112,42 @@ func lockingOp(outline string) trace.Op {
 	return op
 }
 
-// tableOf returns the first table that a statement names outside brackets, or "".
+// tableOf returns the first table that a statement names outside brackets, or else the first one of a subquery, or "".
+// The subquery of a statement that takes or frees a session's lock does not count.
 func tableOf(statement string) string {
-	tokens, depth := sqltext.Tokens(statement), 0
+	tokens, inner := sqltext.Tokens(statement), ""
+	var brackets []bool // for each open one, whether it encloses a query
 	for i, t := range tokens[:len(tokens)-1] {
+		depth := len(brackets)
+		namesTable := (t.Is("FROM") || t.Is("INTO") || i == 0 && t.Is("UPDATE")) && !tokens[i+1].Is("(")
 		switch {
 		case t.Is("("):
-			depth++
-		case t.Is(")"):
-			depth--
-		case depth == 0 && (t.Is("FROM") || t.Is("INTO") || i == 0 && t.Is("UPDATE")):
-			if i+3 < len(tokens) && tokens[i+2].Is(".") { // after its schema
-				i += 2
-			}
-			return sqltext.Printable(strings.Trim(tokens[i+1].Text, "\"`("))
+			brackets = append(brackets, tokens[i+1].Is("SELECT"))
+		case t.Is(")") && depth > 0:
+			brackets = brackets[:depth-1]
+		case namesTable && depth == 0:
+			return leadingName(tokens[i+1:])
+		case namesTable && brackets[depth-1] && inner == "":
+			inner = leadingName(tokens[i+1:])
 		}
 	}
-	return ""
+	if inner == "" || takesOrFreesLock(sqltext.Outline(statement)) {
+		return ""
+	}
+	return inner
+}
+
+// leadingName returns the name with which some tokens begin, without its schema.
+func leadingName(tokens []sqltext.Token) string {
+	if len(tokens) > 2 && tokens[1].Is(".") {
+		tokens = tokens[2:]
+	}
+	return sqltext.Printable(strings.Trim(tokens[0].Text, "\"`"))
+}
+
+// takesOrFreesLock reports whether a statement takes or frees a lock of its session.
+func takesOrFreesLock(outline string) bool {
+	return sqltext.Locks.MatchString(outline) || verbs.UnlockingSQL.MatchString(outline)
 }
 
 // noteOwn describes the answer to a scenario's own statement.
