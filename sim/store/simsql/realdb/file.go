@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/base/memo"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -148,15 +149,31 @@ func withPlaceholderHint(st simsql.Statement, r *simsql.Refusal) *simsql.Refusal
 
 // noteVolatile notes where a statement depends on real time or on chance.
 func (db *DB) noteVolatile(st simsql.Statement) {
-	if sqltext.ComparesClock(st.Text) || db.dialect == &postgres && presentAsText.MatchString(st.Text) {
+	use := volatileUseOf(st.Text)
+	switch {
+	case use.comparesClock || use.presentAsText && db.dialect == &postgres:
 		db.note(trace.NewFact("unsure-clock", db.dialect.store))
-	} else if name := volatile.FindString(sqltext.Outline(st.Text)); name != "" {
-		db.note(trace.NewFact("unsure-function", strings.ToLower(strings.Replace(name, " (", "()", 1))))
+	case use.function != "":
+		db.note(trace.NewFact("unsure-function", strings.ToLower(strings.Replace(use.function, " (", "()", 1))))
 	}
-	if name := realTimer.FindString(st.Text); name != "" {
-		db.note(trace.NewFact("unsure-real-time", name))
+	if use.timer != "" {
+		db.note(trace.NewFact("unsure-real-time", use.timer))
 	}
 }
+
+// volatileUse is what a statement uses of real time and of chance.
+type volatileUse struct {
+	comparesClock, presentAsText bool
+	function, timer              string // the first of each, or ""
+}
+
+// volatileUseOf has a cache, because each run sends the same statements.
+var volatileUseOf = memo.Of(func(text string) volatileUse {
+	return volatileUse{
+		comparesClock: sqltext.ComparesClock(text), presentAsText: presentAsText.MatchString(text),
+		function: volatile.FindString(sqltext.Outline(text)), timer: realTimer.FindString(text),
+	}
+})
 
 func (db *DB) note(why trace.Fact) {
 	if !slices.Contains(db.unsure, why) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/base/memo"
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
@@ -51,7 +52,7 @@ var (
 )
 
 // withBodies returns a statement without the quotes around the body of a routine, so that the body is among its tokens.
-func withBodies(statement string) string {
+var withBodies = memo.Of(func(statement string) string {
 	tokens := sqltext.Tokens(statement)
 	for i := 1; i < len(tokens); i++ {
 		if t := tokens[i]; tokens[i-1].Is("AS") && t.Text[0] == '\'' && createsRoutine.MatchString(sqltext.Outline(statement)) {
@@ -59,7 +60,7 @@ func withBodies(statement string) string {
 		}
 	}
 	return dollarQuotes.ReplaceAllString(statement, " ")
-}
+})
 
 // refuseChance refuses a file that draws random numbers. A rare draw could break a rule although all runs repeat.
 func refuseChance(f File) error {
@@ -73,7 +74,7 @@ func refuseChance(f File) error {
 }
 
 func newMasks(f File) masks {
-	isVolatile := func(st simsql.Statement) bool { return volatile.MatchString(sqltext.Outline(withBodies(st.Text))) }
+	isVolatile := func(st simsql.Statement) bool { return volatileUseOf(withBodies(st.Text)).function != "" }
 	return masks{needed: slices.ContainsFunc(f.all(), isVolatile), text: strings.ToLower(f.key()), read: map[int][]string{}}
 }
 

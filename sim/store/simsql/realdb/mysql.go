@@ -93,12 +93,16 @@ func mariaDBWaits(ctx context.Context, l *link, ids []int64) (map[int64]block, e
 	return found, err
 }
 
+// noCountThreads continues a SET. It keeps MySQL from starting threads for each count(*) of a whole table, which takes far
+// longer than counting a few rows. MariaDB skips this comment, and so do the versions without that setting.
+const noCountThreads = " /*!80014 , innodb_parallel_read_threads = 1 */"
+
 func mysqlDialer(a lock.Address, _ string) (dialer, error) {
 	base := mysql.NewConfig()
 	base.Net, base.User, base.Logger = "tcp", a.User.Username(), &mysql.NopLogger{}
 	base.Passwd, _ = a.User.Password()
 	base.TLSConfig = a.Params.String("tls", "preferred")
-	base.Params = map[string]string{"autocommit": "1", "completion_type": "0", "innodb_lock_wait_timeout": "50"}
+	base.Params = map[string]string{"autocommit": "1", "completion_type": "0", "innodb_lock_wait_timeout": "50" + noCountThreads}
 	var errHost error
 	base.Addr, errHost = a.HostPort("3306")
 	if _, err := mysql.NewConnector(base); err != nil && errHost == nil {
@@ -130,7 +134,7 @@ type mysqlConn struct {
 
 func (c mysqlConn) close() { _, _ = c.conn.Close(), c.pool.Close() } // the socket is closed in any case
 
-var changesRows = regexp.MustCompile(`^(INSERT|UPDATE|DELETE|REPLACE)\b|^WITH .* \) (UPDATE|DELETE)\b`)
+var changesRows = sqltext.NewPattern(`^(INSERT|UPDATE|DELETE|REPLACE)\b|^WITH .* \) (UPDATE|DELETE)\b`)
 
 // do holds a commit back by turning autocommit off. Turning it on again commits.
 func (c mysqlConn) do(ctx context.Context, st simsql.Statement, p part) simsql.Answer {

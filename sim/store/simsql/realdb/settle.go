@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql"
+	"github.com/lockstep-sim/lockstep/sim/store/simsql/sqltext"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -82,7 +83,7 @@ func (db *DB) settle(actor *session) (woken []*session) {
 	}
 	var last map[int64]block
 	began, since := time.Now(), time.Now()
-	for pause := firstPause; db.failure == nil; pause = min(pause*3/2, longestPause) {
+	for pause := pauseAfter(actor); db.failure == nil; pause = min(pause*3/2, longestPause) {
 		if last == nil && actor != nil && actor.answer == nil || last != nil && !db.allWait() {
 			db.sleep(pause)
 		}
@@ -107,6 +108,20 @@ func (db *DB) settle(actor *session) (woken []*session) {
 		block, waited := before[s]
 		return waited && s.hasMoved(block)
 	})
+}
+
+// pauseAfter returns the time until the first look. A look costs more than most statements, so a statement that rarely
+// waits for a lock gets longer to answer. actor may be nil.
+func pauseAfter(actor *session) time.Duration {
+	if actor == nil || actor.request == nil || len(actor.db.pending) > 1 {
+		return firstPause
+	}
+	outline := sqltext.Outline(actor.statement.Text)
+	isAlone := len(actor.db.sessions) == 1
+	if isAlone || actor.part == onlyCommit || controls(outline) || isPlainRead(outline) {
+		return longestPause
+	}
+	return firstPause
 }
 
 // sleep waits for a time, or until an answer arrives.
