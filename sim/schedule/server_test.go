@@ -125,6 +125,14 @@ func testVerdictsOn(ctx context.Context, t *testing.T, store, uuid, now, random 
 			t.Error(err)
 		}
 	})
+	t.Run("unused tables", func(t *testing.T) {
+		file := jobs(store, claim) + "sql CREATE TABLE notes (job INT, FOREIGN KEY (job) REFERENCES jobs (id))\n" +
+			"sql CREATE INDEX by_job ON notes (job)"
+		s, err := Solver{}.Solve(ctx, parse(t, file))
+		if err != nil || s.Variants[0].Win != "abab" || s.Variants[1].Win != "" {
+			t.Error(s, err)
+		}
+	})
 	stamp := "UPDATE jobs SET changed = " + now + "; "
 	for name, c := range map[string]struct{ fix, want string }{
 		"claim":       {claim, holds},

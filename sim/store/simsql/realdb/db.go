@@ -22,7 +22,7 @@ type Config struct {
 	Isolation string
 	// Matched makes MySQL count the rows that a write finds, and not only those that it changes.
 	Matched bool
-	// File is needed only by a run that plays a [Tape].
+	// File is needed by a run that plays a [Tape]. In other runs it only saves time.
 	File File
 	// After calls do when d of virtual time has passed, unless it is cancelled first.
 	After func(d time.Duration, do func()) (cancel func())
@@ -49,6 +49,7 @@ type DB struct {
 	arrived  chan struct{}
 	changed  func(text string, s simsql.Session)
 
+	unused  []string                 // see [layout]
 	tables  []table                  // nil after a statement that may have changed them
 	answers map[string]simsql.Answer // the observer's last ones, by query
 	version int64                    // counts the statements that may have committed
@@ -69,9 +70,11 @@ func (s *Server) Open(ctx context.Context, cfg Config) (*DB, error) {
 		return nil, err
 	}
 	sc.used = true
+	known := s.layoutOf(cfg.File)
 	return &DB{
 		scratch: sc, server: s, dialect: s.dialect, cfg: cfg, ctx: ctx, arrived: make(chan struct{}, 1),
 		answers: map[string]simsql.Answer{}, changed: func(string, simsql.Session) {},
+		tables: known.tables, unused: known.unused,
 	}, nil
 }
 
@@ -159,6 +162,9 @@ func tooSlow() error {
 
 // Prepare implements simsql.Database.
 func (db *DB) Prepare(st simsql.Statement) error {
+	if slices.Contains(db.unused, st.Text) {
+		return nil
+	}
 	if err := db.confine(st.Text); err != nil {
 		return err
 	}

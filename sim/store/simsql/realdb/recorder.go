@@ -51,7 +51,7 @@ func (t *Tape) newRecorder(ctx context.Context, cfg Config) (*recorder, error) {
 	r := &recorder{file: cfg.File, masks: newMasks(cfg.File), tick: t.tick, applied: 1}
 	var err error
 	r.db, err = s.Open(ctx, Config{
-		Isolation: cfg.Isolation, Matched: cfg.Matched, After: r.startTimer, Unsure: r.doubt,
+		Isolation: cfg.Isolation, Matched: cfg.Matched, File: cfg.File, After: r.startTimer, Unsure: r.doubt,
 		Outside: func(f func()) { f() }, Fail: func(error) {}, // the playback does both
 	})
 	if err != nil {
@@ -96,7 +96,11 @@ func (r *recorder) start() (*frame, error) {
 		}),
 	})
 	r.looking = true
-	return r.newFrame(input{})
+	f, err := r.newFrame(input{})
+	if err == nil && r.traits.simple() && r.db.unused == nil {
+		r.db.server.keepLayout(file, newLayout(file, r.db.tables, f.view.data.rows))
+	}
+	return f, err
 }
 
 func (r *recorder) setTraits(t traits) { r.traits, r.db.anyStatementShows = t, !t.simple() }

@@ -62,7 +62,8 @@ type Server struct {
 	count   int // of the databases that it has tried to create
 	created []string
 	free    []*scratch
-	failure error // that makes the server useless, or errClosed
+	layouts map[string]layout // by the key of their file
+	failure error             // that makes the server useless, or errClosed
 }
 
 var errClosed = fmt.Errorf("%w is closed: %w", ErrServer, context.Canceled)
@@ -116,6 +117,7 @@ func Connect(ctx context.Context, url string) (*Server, error) {
 		return nil, err
 	}
 	s := &Server{owner: scratchPrefix + strings.ToLower(rand.Text()[:10]), links: map[*link]bool{}, dialect: &postgres}
+	s.layouts = map[string]layout{}
 	s.address, _ = lock.ParseAddress(url) // StoreOf has parsed it
 	if store == "mysql" {
 		s.dialect = &mySQL
