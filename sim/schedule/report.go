@@ -42,6 +42,9 @@ func (s *Solution) ScopeLines(sc *script.Scenario) []string {
 	if !s.Server.IsZero() {
 		lines = append(lines, s.Server.En)
 	}
+	for _, word := range s.Obstacles {
+		lines = append(lines, fmt.Sprintf(`notice: because of "%s", the search has tried every order separately, which takes longer`, word))
+	}
 	if s.NotOnServer != nil {
 		lines = append(lines, "notice: "+s.NotOnServer.Error())
 	}

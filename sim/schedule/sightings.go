@@ -24,12 +24,12 @@ type sightings struct {
 	inseparable simsql.Statement // such a write whose commit cannot be a move of its own
 	limitedWait int              // the line of a statement that has waited with a timeout, or 0
 	timedOut    bool             // such a wait has run out
-	statements  []sentStatement  // in the order in which they have first ended
+	statements  []sqlStep        // in the order in which they have first ended
 }
 
-// sentStatement is a step that has sent SQL. A and B share it if they have the same text at the same index, because a
+// sqlStep is a step that has sent SQL. A and B share it if they have the same text at the same index, because a
 // search can leave out the orders in which they only trade places.
-type sentStatement struct {
+type sqlStep struct {
 	doing
 	client    string
 	succeeded bool
@@ -74,10 +74,10 @@ func (s *sightings) addOutcome(e *trace.Event, d doing) {
 	if e.Outcome == trace.OutcomeAborted { // an earlier statement is the one that has failed
 		return
 	}
-	isSame := func(known sentStatement) bool { return known.index == d.index && known.Args[0].Text == d.Args[0].Text }
+	isSame := func(known sqlStep) bool { return known.index == d.index && known.Args[0].Text == d.Args[0].Text }
 	i := slices.IndexFunc(s.statements, isSame)
 	if i < 0 {
-		i, s.statements = len(s.statements), append(s.statements, sentStatement{doing: d, client: e.Actor})
+		i, s.statements = len(s.statements), append(s.statements, sqlStep{doing: d, client: e.Actor})
 	}
 	s.statements[i].succeeded = s.statements[i].succeeded || e.Outcome == trace.OutcomeOK
 }

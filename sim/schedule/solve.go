@@ -50,6 +50,8 @@ type Solution struct {
 	Server i18n.Text
 	// NotOnServer, unless nil, is why the boards have run on the built-in database although a real one was asked for.
 	NotOnServer error
+	// Obstacles has the words of the file that have kept a search on a server from its shortcuts; see [realdb.Tape.Obstacle].
+	Obstacles []string
 }
 
 // SolvedVariant is a variant of a [Solution].
@@ -127,7 +129,8 @@ func (s solving) asWritten(ctx context.Context, b *Board) (SolvedVariant, *trace
 
 // graphs is the result of searching a file.
 type graphs struct {
-	Extra string `json:"extra"` // the keys of the further moves that all boards offer
+	Extra     string   `json:"extra"`               // the keys of the further moves that all boards offer
+	Obstacles []string `json:"obstacles,omitempty"` // see [Solution.Obstacles]
 	// These have an element for each variant.
 	Graphs  []puzzle.Graph   `json:"graphs"`
 	Split   []bool           `json:"split"` // see [Board.splitting]
@@ -155,6 +158,9 @@ func (s solving) searchAll(ctx context.Context, variants []SolvedVariant) (found
 		if err != nil {
 			refusals = append(refusals, err)
 			continue
+		}
+		if word := s.tape.Obstacle(); word != "" && !slices.Contains(found.Obstacles, word) {
+			found.Obstacles = append(found.Obstacles, word)
 		}
 		v = verdict.of(v)
 		if s.Judged != nil {
@@ -194,7 +200,7 @@ func (s solving) newSearch(b *Board) *search {
 
 // solution puts the variant with the bug first.
 func solution(sc *script.Scenario, variants []SolvedVariant, found graphs) (*Solution, error) {
-	s := &Solution{Puzzle: &puzzle.Puzzle{}, Variants: variants}
+	s := &Solution{Puzzle: &puzzle.Puzzle{}, Variants: variants, Obstacles: found.Obstacles}
 	s.Boards = slicex.Map(found.Graphs, puzzle.NewBoard)
 	bug := slices.IndexFunc(variants, func(v SolvedVariant) bool { return v.BreaksAsWritten })
 	if bug < 0 {

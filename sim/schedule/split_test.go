@@ -175,6 +175,16 @@ func TestOnServer_split_postgres(t *testing.T) {
 	pg := realserver.Postgres(t, "fsync=off")
 	ctx, _ := connect(t, pg.DSN())
 	testSharedVerdicts(ctx, t, "postgres")
+	t.Run("no shortcuts", func(t *testing.T) {
+		sc := parse(t, withFix("postgres", "SELECT md5('x'); "+checkThenInsert))
+		s, err := Solver{}.Solve(ctx, sc)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.ToLower(strings.Join(s.ScopeLines(sc), "\n")); strings.Count(got, `because of "md5`) != 1 {
+			t.Error(got)
+		}
+	})
 	for name, c := range map[string]struct{ file, want string }{
 		"function":           {withFix("postgres", "SELECT add()", writing), "falls to a b a b"},
 		"function in a view": {withFix("postgres", "SELECT * FROM v", writing, "sql CREATE VIEW v AS SELECT add()"), "falls to a b a b"},
