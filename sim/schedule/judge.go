@@ -54,7 +54,8 @@ func (v verdict) of(variant SolvedVariant) SolvedVariant {
 // refuses it if it could wrongly seem to hold.
 func (s solving) judge(ctx context.Context, v SolvedVariant) (found verdict, err error) {
 	last, err := s.searchBoard(ctx, v.Board, &found)
-	if err == nil && last.win == nil && found.loneWrite {
+	refusedAnyway := found.needsRealTime.ID() != ""
+	if err == nil && last.win == nil && found.loneWrite && !refusedAnyway {
 		last, err = s.searchSplit(ctx, v.Board, &found)
 	}
 	switch {

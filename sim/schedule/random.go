@@ -138,18 +138,22 @@ func (b *Board) tryTimes(ctx context.Context, seed uint64, longest time.Duration
 	}
 	shortest := slices.Min(b.limits())
 	stories, errs := make([][]timedRun, timedStories), make([]error, timedStories)
-	tell := func(ctx context.Context, i int) {
+	tell := func(i int) {
+		on := b.Context(ctx)
+		if b.tape != nil && i < untapedStories {
+			on = realdb.With(ctx, b.tape.Server())
+		}
 		t := timer{b, rand.New(rand.NewPCG(seed, uint64(i))), shortest, max(shortest, longest)}
-		stories[i], errs[i] = t.story(ctx, template, i == 0)
+		stories[i], errs[i] = t.story(on, template, i == 0)
 	}
-	untaped := 0
-	if b.tape != nil {
-		untaped = untapedStories
+	inTurn := 0
+	if b.tape != nil && b.tape.Server().Store() == "mysql" { // its named locks belong to the whole server
+		inTurn = untapedStories
 	}
-	for i := range untaped { // one at a time, because MySQL's named locks belong to the whole server
-		tell(realdb.With(ctx, b.tape.Server()), i)
+	for i := range inTurn {
+		tell(i)
 	}
-	inParallel(timedStories-untaped, func(i int) { tell(b.Context(ctx), untaped+i) })
+	inParallel(timedStories-inTurn, func(i int) { tell(inTurn + i) })
 	for i, runs := range stories {
 		if errs[i] != nil {
 			return "", errs[i]

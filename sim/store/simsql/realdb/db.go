@@ -22,7 +22,7 @@ type Config struct {
 	Isolation string
 	// Matched makes MySQL count the rows that a write finds, and not only those that it changes.
 	Matched bool
-	// File is needed by a run that plays a [Tape]. In other runs it only saves time.
+	// File is needed only by a run that plays a [Tape], and by its recorders.
 	File File
 	// After calls do when d of virtual time has passed, unless it is cancelled first.
 	After func(d time.Duration, do func()) (cancel func())

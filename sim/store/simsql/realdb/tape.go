@@ -215,5 +215,6 @@ func Open(ctx context.Context, cfg Config) (simsql.Database, error) {
 	if from.tape != nil {
 		return from.tape.play(ctx, cfg)
 	}
+	cfg.File = File{} // a run that checks a tape must not share its [layout]
 	return from.server.Open(ctx, cfg)
 }
