@@ -11,7 +11,6 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/schedule/puzzle"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/store/simsql/realdb"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -149,10 +148,9 @@ func (s solving) checkNoWin(ctx context.Context, v SolvedVariant, longest time.D
 	if err := s.checkLevel(ctx, v); err != nil {
 		return err
 	}
-	if seen.inseparable.Text != "" {
-		return s.refuse(v, "variant %s could wrongly seem to keep %s: the other client cannot step between %s and its commit, "+
-			"because it is a CALL, or the file asks for ROW_COUNT() or warnings. Put that statement between BEGIN and COMMIT",
-			simsql.OneLine(seen.inseparable.Text))
+	if seen.inseparable != "" {
+		return s.refuse(v, "variant %s could wrongly seem to keep %s: the other client cannot step between the work and the commit "+
+			"of %s", seen.inseparable)
 	}
 	file, err := v.tryTimes(ctx, 1, longest, func(t *trace.Trace) { seen.addRun(v.Board, t) })
 	if err != nil {

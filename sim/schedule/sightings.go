@@ -7,7 +7,6 @@ import (
 	"github.com/lockstep-sim/lockstep/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/inspect"
 	"github.com/lockstep-sim/lockstep/sim/runner"
-	"github.com/lockstep-sim/lockstep/sim/store/simsql"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -20,11 +19,11 @@ type sightings struct {
 	wrote         bool              // a client has committed a change
 
 	// The rest comes only from the runs of a search.
-	loneWrite   bool             // a client has written outside a transaction
-	inseparable simsql.Statement // such a write whose commit cannot be a move of its own
-	limitedWait int              // the line of a statement that has waited with a timeout, or 0
-	timedOut    bool             // such a wait has run out
-	statements  []sqlStep        // in the order in which they have first ended
+	loneWrite   bool      // a client has written outside a transaction
+	inseparable string    // a statement whose commit cannot be a move of its own, with the reason
+	limitedWait int       // the line of a statement that has waited with a timeout, or 0
+	timedOut    bool      // such a wait has run out
+	statements  []sqlStep // in the order in which they have first ended
 }
 
 // sqlStep is a step that has sent SQL. A and B share it if they have the same text at the same index, because a
@@ -55,12 +54,10 @@ func (s *sightings) addRun(b *Board, t *trace.Trace) {
 func (s *sightings) addPosition(p *position) {
 	s.addRun(p.board, p.record.trace)
 	seen := p.record.seen
-	s.loneWrite = s.loneWrite || seen.LoneWrite.Text != ""
-	if s.inseparable.Text == "" {
-		s.inseparable = seen.Inseparable
-	}
+	s.loneWrite = s.loneWrite || seen.LoneWrite
+	s.inseparable = cmp.Or(s.inseparable, seen.Inseparable)
 	if !p.board.split { // a wait for an automatic commit is too short for any timeout
-		s.limitedWait = cmp.Or(s.limitedWait, seen.LimitedWait.Line)
+		s.limitedWait = cmp.Or(s.limitedWait, seen.LimitedWait)
 	}
 	for e, d := range p.record.events {
 		if e.Kind == trace.KindReturn && d.requests > 0 && d.IsSQL() && d.Step != &rollback {

@@ -25,17 +25,18 @@ func newLoneWrites(store string, seed uint64) loneWrites {
 	f := loneWrites{store: store, level: pick("read-committed", "read-committed", "repeatable-read")}
 	for i := range f.clients {
 		own := fmt.Sprint(i + 1)
+		ifOwn := []string{"(id - 2) * (id - 3)", "(id - 1) * (3 - id)"}[i] // it is positive only in that row of the three
 		// Each of these keeps the rule if it runs alone.
 		choices := [][]string{
-			{"UPDATE t SET chosen = (id = " + own + ") WHERE chosen OR id = " + own},
-			{"UPDATE t SET chosen = (id = " + own + ")"},
-			{"x = UPDATE t SET chosen = false WHERE id = 3", "if x = 1 UPDATE t SET chosen = true WHERE id = " + own},
-			{"x = UPDATE t SET chosen = false WHERE id = 3 AND chosen", "if x = 1 UPDATE t SET chosen = true WHERE id = " + own},
-			{"x = DELETE FROM t WHERE id = 3", "if x = 1 INSERT INTO t VALUES (1" + own + ", true)"},
+			{"UPDATE t SET chosen = " + ifOwn + " WHERE chosen > 0 OR id = " + own},
+			{"UPDATE t SET chosen = " + ifOwn},
+			{"x = UPDATE t SET chosen = 0 WHERE id = 3", "if x = 1 UPDATE t SET chosen = 1 WHERE id = " + own},
+			{"x = UPDATE t SET chosen = 0 WHERE id = 3 AND chosen > 0", "if x = 1 UPDATE t SET chosen = 1 WHERE id = " + own},
+			{"x = DELETE FROM t WHERE id = 3", "if x = 1 INSERT INTO t VALUES (1" + own + ", 1)"},
 		}
 		f.clients[i] = choices[(int(seed)+i*r.IntN(2))%len(choices)]
 		if r.IntN(3) == 0 {
-			f.clients[i] = append(f.clients[i], "x = SELECT count(*) FROM t WHERE chosen")
+			f.clients[i] = append(f.clients[i], "x = SELECT count(*) FROM t WHERE chosen > 0")
 		}
 	}
 	return f
@@ -45,9 +46,9 @@ func newLoneWrites(store string, seed uint64) loneWrites {
 func (f loneWrites) text(count string, wrap bool) string {
 	text := fmt.Sprintf(`store %s
 param isolation=%s row-count=%s
-sql CREATE TABLE t (id INT PRIMARY KEY, chosen BOOLEAN)
-sql INSERT INTO t VALUES (1, false), (2, false), (3, true)
-rule one <= 1: SELECT count(*) FROM t WHERE chosen
+sql CREATE TABLE t (id INT PRIMARY KEY, chosen INT)
+sql INSERT INTO t VALUES (1, 0), (2, 0), (3, 1)
+rule one <= 1: SELECT count(*) FROM t WHERE chosen > 0
 puzzle goal one
 puzzle moves: order
 `, f.store, f.level, count)
@@ -157,6 +158,7 @@ func testLoneWrites(t *testing.T, url string) {
 			t.Errorf("it %s, but %s on the built-in database:\n%s", got, builtIn, f.text("either", false))
 		}
 		outcomes[got]++
+		checkHistories(t, server, f.text("matched", false), true)
 	}
 	t.Log(outcomes)
 }

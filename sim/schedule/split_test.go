@@ -124,7 +124,7 @@ var sharedVerdicts = []struct{ name, file, want string }{
   B: UPDATE t SET n = 0 WHERE id = 3 → 1 row
   B: INSERT INTO done VALUES (2) → 1 row`},
 	{"says changed", withFix("mysql", setAndCount, "param row-count=changed"), "no order of these moves breaks fix"},
-	{"says matched", withFix("mysql", setAndCount, "param row-count=matched"), "falls to a b"},
+	{"says matched", withFix("mysql", setAndCount, "param row-count=matched"), "fix falls to"},
 	{
 		"write that always fails", withFix("postgres", "INSERT INTO t VALUES ($i + 2, 0); INSERT INTO done VALUES ($i)"),
 		"\n  A's INSERT in line 9 is sent, but succeeds in no order.$",
@@ -132,6 +132,10 @@ var sharedVerdicts = []struct{ name, file, want string }{
 	{
 		"write that fails for the second", withFix("postgres", "INSERT INTO t VALUES (4, 0); INSERT INTO done VALUES (1)"),
 		"breaks fix at READ COMMITTED$",
+	},
+	{
+		"locking read", withFix("postgres", "x = SELECT n FROM t WHERE id = 1 FOR UPDATE NOWAIT or-continue; "+
+			"if x IS NULL INSERT INTO done VALUES (1), (2)"), "but falls to",
 	},
 	{"ignored timeout", withFix("mysql", ignoresTimeout), `line 9 waits with a timeout, which never runs out: "puzzle moves: freeze"`},
 	{"that timeout tried", strings.Replace(withFix("mysql", ignoresTimeout), ": order", ": freeze", 1), "but falls to"},
@@ -172,6 +176,9 @@ func TestOnServer_split_postgres(t *testing.T) {
 	const writing = "sql CREATE FUNCTION add() RETURNS INT LANGUAGE sql AS " +
 		"$$ INSERT INTO done SELECT 1 WHERE NOT EXISTS (SELECT FROM done) RETURNING 1 $$"
 	const procedure = "sql CREATE PROCEDURE p() LANGUAGE sql AS $$ UPDATE t SET n = 0 $$"
+	const insert, deferred = "INSERT INTO done VALUES ($i)", `sql CREATE FUNCTION only_one() RETURNS trigger LANGUAGE plpgsql AS
+    $$ BEGIN IF (SELECT count(*) FROM done) > 1 THEN RAISE 'taken'; END IF; RETURN NULL; END $$
+sql CREATE CONSTRAINT TRIGGER late AFTER INSERT ON done DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION only_one() when variant=fix`
 	pg := realserver.Postgres(t, "fsync=off")
 	ctx, _ := connect(t, pg.DSN())
 	testSharedVerdicts(ctx, t, "postgres")
@@ -186,10 +193,18 @@ func TestOnServer_split_postgres(t *testing.T) {
 		}
 	})
 	for name, c := range map[string]struct{ file, want string }{
-		"function":           {withFix("postgres", "SELECT add()", writing), "falls to a b a b"},
-		"function in a view": {withFix("postgres", "SELECT * FROM v", writing, "sql CREATE VIEW v AS SELECT add()"), "falls to a b a b"},
-		"CALL":               {withFix("postgres", "CALL p()", procedure), "between CALL p() and its commit"},
-		"CALL after BEGIN":   {withFix("postgres", "BEGIN; CALL p(); COMMIT", procedure), "no order"},
+		"function":                     {withFix("postgres", "SELECT add()", writing), "falls to a b a b"},
+		"function in a view":           {withFix("postgres", "SELECT * FROM v", writing, "sql CREATE VIEW v AS SELECT add()"), "falls to a b a b"},
+		"CALL":                         {withFix("postgres", "CALL p()", procedure), "commit of CALL p(), because a procedure can commit"},
+		"CALL after BEGIN":             {withFix("postgres", "BEGIN; CALL p(); COMMIT", procedure), "no order"},
+		"deferred trigger":             {withFix("postgres", insert, deferred), "a deferred trigger can run there"},
+		"deferred trigger after BEGIN": {withFix("postgres", "BEGIN; "+insert+"; COMMIT", deferred), "commit of COMMIT, because a deferred"},
+		"deferred trigger as advised":  {withFix("postgres", "BEGIN; "+insert+"; SET CONSTRAINTS ALL IMMEDIATE; COMMIT", deferred), "falls to"},
+		"view with an effect": { // if lockstep repeated a query after the other client's commit, the next would skip a number
+			withFix("postgres", "BEGIN; me = SELECT $i FROM t WHERE id = 1; if me = 1 SELECT n FROM v; if me = 2 INSERT INTO done VALUES (2); "+
+				"if me = 1 y = SELECT n FROM v; if y > 2 INSERT INTO done VALUES (1); COMMIT", "param isolation=repeatable-read",
+				"sql CREATE SEQUENCE s", "sql CREATE VIEW v AS SELECT nextval('s') AS n"), "no order",
+		},
 		"deferred key": {
 			withFix("postgres", "INSERT INTO once VALUES (1); INSERT INTO done VALUES ($i)",
 				"sql CREATE TABLE once (n INT UNIQUE DEFERRABLE INITIALLY DEFERRED)"), "breaks fix at READ COMMITTED$",
@@ -200,6 +215,19 @@ func TestOnServer_split_postgres(t *testing.T) {
 				t.Errorf("got %s\nwant %s", got, c.want)
 			}
 		})
+	}
+}
+
+// Known by their histories alone, the positions of this file would be more than 10,000.
+func TestOnServer_manyLoneWrites(t *testing.T) {
+	const log = "INSERT INTO log (who) VALUES ($i); "
+	ctx, _ := connect(t, realserver.Postgres(t, "fsync=off").DSN())
+	most := 0
+	solver := Solver{Progress: func(_ string, positions int) { most = max(most, positions) }}
+	text := withFix("postgres", log+guarded+"; "+log+"UPDATE t SET n = n + 1 WHERE id = $i",
+		"sql CREATE TABLE log (who INT, at TIMESTAMPTZ DEFAULT now())")
+	if got := linesOfFix(solver.Verdicts(ctx, parse(t, text))); !strings.Contains(got, "no order") || most > 2500 {
+		t.Errorf("%s, after %d positions", got, most)
 	}
 }
 
@@ -227,9 +255,13 @@ func testSplitOnMySQL(t *testing.T, url string) {
 		"no gap lock":             {withFix("mysql", ifAbsent, "param isolation=read-committed"), "falls to a b a b"},
 		"another default":         {withFix("mysql", ifAbsent), `default is READ COMMITTED: add the line "param isolation=read-committed"`},
 		"no fallback for a level": {withFix("mysql", guarded), "this server's default is READ COMMITTED"},
-		"upsert":                  {withFix("mysql", upsert, repeatable), "holds only if the driver counts changed rows"},
-		"ROW_COUNT":               {withFix("mysql", asks, repeatable), "Put that statement between BEGIN and COMMIT"},
-		"ROW_COUNT after BEGIN":   {withFix("mysql", "BEGIN; "+asks+"; COMMIT", repeatable), "no order"},
+		"function at SERIALIZABLE": {
+			withFix("mysql", "x = SELECT total(); "+guarded, "param isolation=serializable",
+				"sql CREATE FUNCTION total() RETURNS INT READS SQL DATA RETURN (SELECT count(*) FROM done)"), "would make its plain reads lock",
+		},
+		"upsert":                {withFix("mysql", upsert, repeatable), "holds only if the driver counts changed rows"},
+		"ROW_COUNT":             {withFix("mysql", asks, repeatable), "answer of ROW_COUNT() or SHOW WARNINGS. Put it between BEGIN and COMMIT"},
+		"ROW_COUNT after BEGIN": {withFix("mysql", "BEGIN; "+asks+"; COMMIT", repeatable), "no order"},
 		"ROW_COUNT with matched rows": {
 			withFix("mysql", "BEGIN; "+strings.Replace(asks, " AND n = 1", "", 1)+"; COMMIT", repeatable), "counts changed rows",
 		},

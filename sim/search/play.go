@@ -42,7 +42,7 @@ func Play(ctx context.Context, st story.Story) Outcome {
 	o.Err = err
 	if err == nil {
 		o.Trace, o.Missed = r.Trace, len(r.Missed) > 0 || skipsExit(st, r.Trace)
-		o.loneWrite = r.SQL.LoneWrite.Text != "" || r.SQL.Inseparable.Text != ""
+		o.loneWrite = r.SQL.LoneWrite || r.SQL.Inseparable != ""
 	}
 	return o
 }

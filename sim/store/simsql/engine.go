@@ -45,22 +45,21 @@ type Statement struct {
 	Line, Col int
 	// Trusted marks a statement of our own locks. A database that refuses what it may not run exactly runs it anyway.
 	Trusted bool
-	// Hold asks a [Database] not to commit a write outside a transaction until the session's next statement, which
-	// has to be COMMIT. Other statements ignore it.
+	// Hold asks a [Database] to hold back the statement's [Autocommit], if it has one, until the session's next
+	// statement. That has to be COMMIT.
 	Hold bool
 }
 
-// Autocommit says what has become of a write outside a transaction.
+// Autocommit says what has become of a statement outside a transaction that writes, or that locks until it commits.
 type Autocommit int
 
-// The states of such a write. Any other statement has the zero value, and so has a write that fails.
+// The states of such a statement. One that fails has the zero value, and so has any other statement.
 const (
-	Committed   Autocommit = iota + 1 // at once; [Statement.Hold] would have held it
-	Held                              // it waits for COMMIT
-	Inseparable                       // the database cannot hold back its commit, so even one that fails may have committed
+	Committed Autocommit = iota + 1 // at once; [Statement.Hold] would have held it
+	Held                            // it waits for COMMIT
 )
 
-// AutocommitCommand names the request that commits a write which is [Held].
+// AutocommitCommand names the request that commits a statement which is [Held].
 const AutocommitCommand = "AUTOCOMMIT"
 
 // Answer is what the server sends back.
@@ -84,6 +83,9 @@ type Answer struct {
 	AnyOrder bool
 	// Autocommit is set only by a [Database].
 	Autocommit Autocommit
+	// Inseparable, unless empty, says why a real server cannot pause between the statement's work and its commit,
+	// and what to write instead.
+	Inseparable string
 }
 
 // String returns the answer in a few words.

@@ -14,10 +14,17 @@ import (
 // file is what a run knows in advance about its statements.
 type file struct {
 	routines    []string // the statements that create functions, procedures and triggers
-	wraps       bool     // something else calls one of those, such as a view
-	looksBack   bool     // a statement matches [sqltext.AsksAboutPrevious]
 	timeouts    bool     // a statement names a timeout, or may compute its name
 	definitions []string // those with which clients create or remove something, listed again each time they run
+
+	// opaque means that it defines something else than tables and routines, such as a view. A query that uses that can
+	// have any effect. wraps means that such a definition calls one of the routines.
+	opaque, wraps bool
+
+	looksBack         bool // a statement matches [sqltext.AsksAboutPrevious]
+	serializable      bool // a statement names that level
+	constraintTrigger bool // one of the routines is such a trigger
+	defers            bool // a statement defers a constraint
 }
 
 // Patterns for the texts of statements, which include the bodies of routines.
@@ -46,14 +53,18 @@ var (
 func (f *file) learn(text string) {
 	f.timeouts = f.timeouts || namesTimeout.MatchString(text)
 	f.looksBack = f.looksBack || sqltext.AsksAboutPrevious.MatchString(text)
-	switch outline := sqltext.Outline(text); {
+	outline, capitals := sqltext.Outline(text), strings.ToUpper(text) // the latter has the bodies of routines
+	f.serializable = f.serializable || strings.Contains(capitals, "SERIALIZABLE")
+	f.constraintTrigger = f.constraintTrigger || strings.Contains(outline, " CONSTRAINT TRIGGER ")
+	f.defers = f.defers || strings.Contains(capitals, "DEFERRED")
+	switch {
 	case createsRoutine.MatchString(outline):
 		f.routines = append(f.routines, text)
 		if migrates.MatchString(text) {
 			f.definitions = append(f.definitions, text)
 		}
-	case defines.MatchString(outline) && len(f.called(text)) > 0:
-		f.wraps = true
+	case strings.HasPrefix(outline, "CREATE ") && !simpleSchema.MatchString(outline):
+		f.opaque, f.wraps = true, f.wraps || len(f.called(text)) > 0
 	}
 }
 

@@ -106,7 +106,7 @@ func statementEntry(f *frame, before *view, t traits) entry {
 
 // answerText returns all that a client can keep of an answer. An error's message can have the ids of processes.
 func answerText(a simsql.Answer) string {
-	return fmt.Sprintf("%s %d %d %#v", state(a.Err), a.Affected, a.Autocommit, a.Rows)
+	return fmt.Sprintf("%s %d %t %#v", state(a.Err), a.Affected, a.Autocommit == simsql.Held, a.Rows)
 }
 
 // text returns a text that is equal for two histories if they differ only in the order of neighbours that commute.

@@ -189,7 +189,7 @@ func (s *playedSession) Do(st simsql.Statement, done func(simsql.Answer)) {
 	if s.number == unused {
 		s.number, p.sessions = len(p.sessions), append(p.sessions, s)
 	}
-	if s.State().State != "" || p.track.simple() && !writes.MatchString(sqltext.Outline(st.Text)) {
+	if s.State().State != "" || p.track.simple() && isPlainRead(sqltext.Outline(st.Text)) {
 		st.Hold = false // it would have no effect, so the runs with and without it can share this frame
 	}
 	s.done = done
@@ -228,10 +228,4 @@ func (v *view) session(number int) sessionView {
 		return sessionView{}
 	}
 	return v.sessions[number]
-}
-
-// Dump returns a text that is equal for two runs only if the server is in the same state after them.
-// client names a session's client.
-func (p *playback) Dump(client func(simsql.Session) string) string {
-	return p.last().to.history.text(func(number int) string { return client(p.sessions[number]) })
 }

@@ -3,6 +3,7 @@ package realdb
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"maps"
@@ -89,8 +90,10 @@ func (r *recorder) close() {
 // start returns the first frame of a new track, and finds the track's traits.
 func (r *recorder) start() (*frame, error) {
 	file := r.file // the track outlasts r
+	obstacle := r.db.obstacle(file)
 	r.setTraits(traits{
-		obstacle: r.db.obstacle(file), volatile: r.masks.needed, onPostgres: r.db.dialect == &postgres,
+		obstacle: obstacle, rowsShowAll: obstacle == "" && !slices.ContainsFunc(file.all(), usesSession),
+		volatile: r.masks.needed, onPostgres: r.db.dialect == &postgres,
 		dependsOnTime: memo.Of(func(stamped string) bool {
 			return dependsOnTime(file, strings.FieldsFunc(stamped, func(c rune) bool { return c == '\n' }))
 		}),
@@ -135,7 +138,7 @@ func (r *recorder) catchUp(played []*frame) error {
 	last := played[len(played)-1]
 	r.data, r.version = last.view.data, r.db.version
 	r.db.answers = maps.Clone(r.data.observed)
-	if rows := r.rows(); !slices.EqualFunc(rows, r.data.rows, sameRow) {
+	if rows, _ := r.rows(); !slices.EqualFunc(rows, r.data.rows, sameRow) {
 		return cmp.Or(r.db.failure, differentRows(rows, r.data.rows))
 	}
 	return r.db.failure
@@ -287,7 +290,8 @@ func (r *recorder) look() *view {
 		return nil
 	}
 	if r.data == nil || r.version != r.db.version {
-		r.data, r.version = &data{rows: r.rows(), answers: map[string]simsql.Answer{}}, r.db.version
+		r.data, r.version = &data{answers: map[string]simsql.Answer{}}, r.db.version
+		r.data.rows, r.data.state = r.rows()
 		for _, rule := range r.file.Rules {
 			r.data.answers[keyOf(rule)] = r.db.Query(rule)
 		}
@@ -315,24 +319,27 @@ func (r *recorder) repeat(query simsql.Statement) {
 	if _, known := r.data.answers[key]; known {
 		return
 	}
-	r.data = &data{r.data.rows, maps.Clone(r.data.answers), r.data.observed} // earlier views have the old one
+	r.data = new(*r.data) // earlier views have the old one
+	r.data.answers = maps.Clone(r.data.answers)
 	query = r.masks.restore(query)
 	query.Text = withoutLockingClause(query.Text)
 	r.data.answers[key] = r.masks.hide(r.db.Query(query))
 }
 
 // rows returns the committed rows with their masks, in an order that does not depend on the masked values.
-func (r *recorder) rows() []simsql.Row {
+// It also returns a digest of their [masks.stateOf].
+func (r *recorder) rows() (rows []simsql.Row, state string) {
 	rows, err := r.db.Rows()
 	if !r.db.ok(err) {
-		return nil
+		return nil, ""
 	}
+	state = fmt.Sprintf("%x", sha256.Sum256([]byte(r.masks.stateOf(rows))))
 	for i, row := range rows {
 		rows[i].Key, rows[i].Values = r.masks.hideRow(row.Key), r.masks.hideRow(row.Values)
 		rows[i].Columns = slicex.Map(r.db.table(row.Table).values, unquoted)
 	}
 	slices.SortStableFunc(rows, func(a, b simsql.Row) int { return strings.Compare(rowText(a), rowText(b)) })
-	return rows
+	return rows, state
 }
 
 // stampedColumns returns the columns in which r.data has a time of the run, or its date.

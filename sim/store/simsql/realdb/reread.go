@@ -41,7 +41,8 @@ func (s *session) Reread(st simsql.Statement) (simsql.Answer, bool) {
 	outline := sqltext.Outline(whole.Text)
 	mayDiffer := s.open && s.began != s.db.version
 	repeats := onlyReads(outline) && !unrepeatable.MatchString(outline) && !volatile.MatchString(outline)
-	if !mayDiffer || !repeats || s.changed || s.configured || sqltext.LocksRows.MatchString(outline) {
+	mayHaveEffect := s.db.file.opaque || len(s.db.file.called(st.Text)) > 0
+	if !mayDiffer || !repeats || mayHaveEffect || s.changed || s.configured || sqltext.LocksRows.MatchString(outline) {
 		return simsql.Answer{}, false
 	}
 	a := s.db.observe(st)

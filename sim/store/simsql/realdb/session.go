@@ -22,13 +22,14 @@ type session struct {
 	db            *DB
 	open, aborted bool // its transaction
 	// configured means that it may have run a statement whose effect may outlast a transaction, such as SET.
-	configured  bool
-	spoilt      bool     // a later session on its connection could notice what it has run
-	began       int64    // the version of the data at the start of its transaction
-	changed     bool     // its transaction may have changed data
-	cancelled   bool     // a virtual timer has ended its last statement
-	locksTables bool     // it is under MySQL's LOCK TABLES
-	held        *request // the write whose commit is held back, or nil
+	configured   bool
+	spoilt       bool     // a later session on its connection could notice what it has run
+	began        int64    // the version of the data at the start of its transaction
+	changed      bool     // its transaction may have changed data
+	cancelled    bool     // a virtual timer has ended its last statement
+	checksAtOnce bool     // its transaction defers no constraint or trigger
+	locksTables  bool     // it is under MySQL's LOCK TABLES
+	held         *request // the write whose commit is held back, or nil
 	// sets holds the last SET statement for each of MariaDB's timeouts, as an outline with values.
 	sets map[string]string
 
@@ -37,19 +38,20 @@ type session struct {
 
 // request is a statement that has been sent.
 type request struct {
-	statement  simsql.Statement
-	part       part
-	autocommit simsql.Autocommit // if it succeeds
-	done       func(simsql.Answer)
-	reply      chan simsql.Answer
-	answer     *simsql.Answer // once it has been taken from reply
-	block      block          // what it waits for
-	limits     limits
-	result     simsql.Answer // of the part before its commit
-	timers     []func()      // cancel those of its current wait
-	deadline   func()        // cancels its statement_timeout
-	limited    bool          // a timeout can end its wait
-	overdue    bool          // the server has yet to resolve the cycle in which it waits
+	statement   simsql.Statement
+	part        part
+	autocommit  simsql.Autocommit // if it succeeds
+	inseparable string            // see [simsql.Answer.Inseparable]
+	done        func(simsql.Answer)
+	reply       chan simsql.Answer
+	answer      *simsql.Answer // once it has been taken from reply
+	block       block          // what it waits for
+	limits      limits
+	result      simsql.Answer // of the part before its commit
+	timers      []func()      // cancel those of its current wait
+	deadline    func()        // cancels its statement_timeout
+	limited     bool          // a timeout can end its wait
+	overdue     bool          // the server has yet to resolve the cycle in which it waits
 }
 
 var _ simsql.Observed = (*session)(nil)
@@ -101,14 +103,15 @@ func (s *session) Do(st simsql.Statement, done func(simsql.Answer)) {
 	}
 	db.guard(outline)
 	db.noteVolatile(st)
-	r := &request{statement: st, done: done, limits: s.limitsFor(st), autocommit: s.autocommitOf(st)}
+	r := &request{statement: st, done: done, limits: s.limitsFor(st)}
+	r.autocommit, r.inseparable = s.autocommitOf(st)
 	switch {
 	case s.held != nil:
 		r.part, r.limits, r.result = onlyCommit, s.held.limits, simsql.Answer{Affected: simsql.NoCount}
 		s.held = nil
 	case r.autocommit == simsql.Held:
 		r.part = beforeCommit
-	case r.autocommit != 0 && db.dialect == &postgres:
+	case s.writesAlone(st) && db.dialect == &postgres:
 		r.part = beforeCommit // if it committed at once after a wait, nobody could see what the commit before it has left
 	}
 	s.cancelled = false
@@ -153,13 +156,15 @@ func (s *session) finish() {
 		s.held = r
 	case r.part == beforeCommit:
 		s.send(&request{
-			statement: r.statement, part: onlyCommit, autocommit: r.autocommit, limits: r.limits, result: a, done: r.done,
+			statement: r.statement, part: onlyCommit, autocommit: r.autocommit, inseparable: r.inseparable,
+			limits: r.limits, result: a, done: r.done,
 		})
 		return
 	case r.part == onlyCommit:
 		a = r.result
 	}
-	if a.Err == nil || r.autocommit == simsql.Inseparable {
+	a.Inseparable = r.inseparable // even a statement that fails may have committed something
+	if a.Err == nil {
 		a.Autocommit = r.autocommit
 	}
 	switch {
@@ -180,6 +185,9 @@ func (s *session) finish() {
 		s.began, s.changed = db.version, false
 	} else if !onlyReads(outline) && !sqltext.OnlyLocks.MatchString(outline) {
 		s.changed = true
+	}
+	if controls(outline) || strings.HasPrefix(outline, "SET CONSTRAINTS ") {
+		s.checksAtOnce = outline == "SET CONSTRAINTS ALL IMMEDIATE"
 	}
 	r.done(a)
 }

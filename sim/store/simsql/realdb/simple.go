@@ -13,6 +13,9 @@ import (
 type traits struct {
 	// obstacle is the first word or statement that keeps the file from being simple; see [traits.simple].
 	obstacle string
+	// rowsShowAll means that the file is simple, and calls none of sessionFunctions. An ended transaction then leaves
+	// nothing behind that a later statement could notice, besides its rows and the ids that it has used up.
+	rowsShowAll bool
 	// volatile means that the file calls a function such as now(). On PostgreSQL, that is the time of BEGIN.
 	volatile, onPostgres bool
 	// dependsOnTime is the function [dependsOnTime] for the file, with a cache. It takes a column on each line.
@@ -59,10 +62,17 @@ var (
 	// pureFunctions depend only on their arguments.
 	pureFunctions = strings.Fields(`COUNT SUM MIN MAX AVG COALESCE IFNULL NULLIF IF GREATEST LEAST ABS ROUND CAST
 		CONCAT LOWER UPPER LENGTH`)
+	// sessionFunctions use what a session can keep from one transaction to the next.
+	sessionFunctions = strings.Fields(`LAST_INSERT_ID GET_LOCK RELEASE_LOCK PG_ADVISORY_LOCK PG_TRY_ADVISORY_LOCK PG_ADVISORY_UNLOCK`)
 	// effectFunctions take a lock, or give a new value. A query that calls one is no plain read.
-	effectFunctions = strings.Fields(`NOW CURRENT_TIMESTAMP UTC_TIMESTAMP GEN_RANDOM_UUID UUID LAST_INSERT_ID GET_LOCK RELEASE_LOCK
-		HASHTEXT PG_ADVISORY_LOCK PG_TRY_ADVISORY_LOCK PG_ADVISORY_XACT_LOCK PG_TRY_ADVISORY_XACT_LOCK PG_ADVISORY_UNLOCK`)
+	effectFunctions = slices.Concat(sessionFunctions, strings.Fields(`NOW CURRENT_TIMESTAMP UTC_TIMESTAMP GEN_RANDOM_UUID UUID
+		HASHTEXT PG_ADVISORY_XACT_LOCK PG_TRY_ADVISORY_XACT_LOCK`))
 )
+
+func usesSession(st simsql.Statement) bool {
+	isSessionFunction := func(word string) bool { return slices.Contains(sessionFunctions, word) }
+	return slices.ContainsFunc(strings.Fields(sqltext.Outline(st.Text)), isSessionFunction)
+}
 
 // isPlainRead reports whether a statement of a simple file is a query that takes no lock.
 func isPlainRead(outline string) bool {

@@ -17,7 +17,7 @@ import (
 // most of them send only what another has sent before. A run that plays a tape uses the server only from its first
 // new statement on. A tape is safe for concurrent use.
 //
-// Read this file, playback.go and recorder.go for the tape, and history.go and simple.go for which histories are equal.
+// Read this file, playback.go and recorder.go for the tape, and history.go, simple.go and dump.go for which histories are equal.
 type Tape struct {
 	server *Server
 	tick   time.Duration // how far MySQL's clock moves with each input
@@ -134,6 +134,7 @@ type view struct {
 // data is what is committed.
 type data struct {
 	rows    []simsql.Row
+	state   string                   // see [recorder.rows]
 	answers map[string]simsql.Answer // to the rules and to the clients' queries so far, by [keyOf]
 	// observed has the observer's last answers, which stand in for a table that a client has locked against reads.
 	observed map[string]simsql.Answer

@@ -22,8 +22,7 @@ type running struct {
 	tx       *transaction
 	mark     int   // how many changes the transaction had before
 	snapshot int64 // what its reads see
-	trusted  bool  // see [simsql.Statement.Trusted]
-	hold     bool  // see [simsql.Statement.Hold]
+	sent     simsql.Statement
 	done     func(simsql.Answer)
 
 	answer  simsql.Answer
@@ -88,7 +87,7 @@ func inexact(instead, why string) error {
 
 // start executes a statement until it answers or waits.
 func (db *DB) start(s *session, sent simsql.Statement, done func(simsql.Answer)) {
-	r := &running{db: db, session: s, tx: s.tx, snapshot: db.commits, trusted: sent.Trusted, hold: sent.Hold, done: done}
+	r := &running{db: db, session: s, tx: s.tx, snapshot: db.commits, sent: sent, done: done}
 	if s.tx != nil {
 		r.mark = len(s.tx.undo)
 	}
@@ -121,12 +120,12 @@ func (db *DB) resume(r *running) {
 	db.wake()
 }
 
-// autocommit ends a statement that has succeeded outside a transaction. A write that is held leaves its session in one.
+// autocommit ends a statement that has succeeded outside a transaction. One that is held leaves its session in one.
 func (r *running) autocommit() {
 	switch {
-	case r.answer.Query:
+	case !r.db.cfg.Exact, r.answer.Query && !sqltext.LocksUntilCommit(sqltext.Outline(r.sent.Text)):
 		r.db.commit(r.tx)
-	case r.hold:
+	case r.sent.Hold:
 		r.session.tx, r.tx.explicit, r.answer.Autocommit = r.tx, true, simsql.Held
 	default:
 		r.db.commit(r.tx)
@@ -137,7 +136,7 @@ func (r *running) autocommit() {
 // advance runs a statement until it ends or waits.
 func (r *running) advance() (w *wait, waits bool) {
 	db, outer := r.db, r.db.exact // the statement that has woken this one may still be running
-	db.exact = db.cfg.Exact && !r.trusted
+	db.exact = db.cfg.Exact && !r.sent.Trusted
 	defer func() { db.exact = outer }()
 	return r.next()
 }

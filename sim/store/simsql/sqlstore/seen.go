@@ -2,28 +2,28 @@ package sqlstore
 
 import "github.com/lockstep-sim/lockstep/sim/store/simsql"
 
-// Seen names statements of a scenario's own SQL that could have gone differently than the trace shows. Each field
-// has the last such statement of a run, or one without a text.
+// Seen says where a scenario's own SQL could have gone differently than the trace shows.
 type Seen struct {
-	LoneWrite   simsql.Statement // a write outside a transaction, whose commit the database can hold back
-	Inseparable simsql.Statement // one whose commit it cannot
-	LimitedWait simsql.Statement // a statement that has waited with a timeout
+	// LoneWrite means that a statement has had a [simsql.Autocommit], which the database can hold back.
+	LoneWrite bool
+	// Inseparable is empty, or the last statement with [simsql.Answer.Inseparable], followed by that text.
+	Inseparable string
+	// LimitedWait is the line of the last statement that has waited with a timeout, or 0.
+	LimitedWait int
 }
 
 // Seen returns what the node has noted so far.
 func (n *Node) Seen() Seen { return n.seen }
 
 func (s *Seen) noteAnswer(st simsql.Statement, a simsql.Answer) {
-	switch a.Autocommit {
-	case simsql.Committed, simsql.Held:
-		s.LoneWrite = st
-	case simsql.Inseparable:
-		s.Inseparable = st
+	s.LoneWrite = s.LoneWrite || a.Autocommit != 0
+	if a.Inseparable != "" {
+		s.Inseparable = simsql.OneLine(st.Text) + ", because " + a.Inseparable
 	}
 }
 
 func (s *Seen) noteWait(st simsql.Statement, session simsql.Session) {
 	if session.(simsql.Observed).State().Limited {
-		s.LimitedWait = st
+		s.LimitedWait = st.Line
 	}
 }

@@ -85,6 +85,11 @@ var (
 	LocksRows = NewPattern(`\bFOR (NO KEY |KEY )?(UPDATE|SHARE)\b|\bLOCK IN SHARE MODE\b`)
 )
 
+// LocksUntilCommit reports whether an outline is that of a query which takes a lock for the rest of its transaction.
+func LocksUntilCommit(outline string) bool {
+	return LocksRows.MatchString(outline) || Locks.MatchString(outline) && strings.Contains(outline, "_XACT_")
+}
+
 // maxShown is how many characters [Printable] keeps.
 const maxShown = 200
 
