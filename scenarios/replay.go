@@ -79,7 +79,7 @@ func Replay(ctx context.Context, sc *script.Scenario) (*Report, error) {
 	r := &Report{Scenario: sc, Results: results, onServer: realdb.From(ctx) != nil}
 	for _, res := range results {
 		if err := unconfirmed(res); err != nil {
-			return nil, fmt.Errorf("%s: %w", script.Printable(sc.File), err)
+			return nil, runner.UnconfirmedError{Why: fmt.Errorf("%s: %w", script.Printable(sc.File), err)}
 		}
 		if err := checkMatchedRows(ctx, res); err != nil {
 			return nil, err
@@ -122,7 +122,7 @@ func checkMatchedRows(ctx context.Context, res *runner.Result) error {
 	for _, violation := range other.Trace.Violations() {
 		if !slices.Contains(res.Trace.Broken(), violation.Invariant) {
 			why := runner.NeedsChangedRows(res.Variant, other.Trace, violation.Step)
-			return script.Errors{{File: res.Scenario.File, Pos: v.Name.Pos, Msg: why}}
+			return runner.UnconfirmedError{Why: script.Errors{{File: res.Scenario.File, Pos: v.Name.Pos, Msg: why}}}
 		}
 	}
 	return nil

@@ -150,6 +150,12 @@ func (v *verification) verify(ctx context.Context, name string, named bool) erro
 	}
 	NoticeEach(v.App, runner.Doubts(sc, "", nil))
 	report, err := scenarios.Replay(ctx, sc)
+	if _, unconfirmed := errors.AsType[runner.UnconfirmedError](err); unconfirmed && sc.IsPuzzle() {
+		// The other variants still get their verdicts. The search's own refusals would mostly repeat this one.
+		if _, _, failed := v.searchPuzzle(ctx, name, sc); ctx.Err() != nil || errors.Is(failed, realdb.ErrServer) {
+			err = cmp.Or(failed, err)
+		}
+	}
 	if err != nil {
 		return v.unusable(ctx, name, err)
 	}

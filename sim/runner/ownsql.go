@@ -100,6 +100,15 @@ func NeedsRealTime(notice trace.Fact) bool {
 	return notice.ID() == "may-not-repeat" && slices.Contains([]string{"unsure-clock", "unsure-real-time"}, notice.Args()[0].ID())
 }
 
+// UnconfirmedError refuses a variant whose run meets its expectations, but could wrongly seem safe.
+type UnconfirmedError struct{ Why error }
+
+// Error returns the text of Why.
+func (e UnconfirmedError) Error() string { return e.Why.Error() }
+
+// Unwrap returns Why.
+func (e UnconfirmedError) Unwrap() error { return e.Why }
+
 // caveats returns the facts of a run's events that have one of the ids.
 func caveats(t *trace.Trace, ids ...string) (out []trace.Fact) {
 	for i := 1; i <= t.Len(); i++ {

@@ -22,7 +22,7 @@ type Solver struct {
 	// Cache is a folder in which it keeps the graphs, such as that of [CacheFolder]; empty for none.
 	Cache string
 	// Progress, unless nil, is called now and then during a search, on the caller's goroutine. positions counts those
-	// that this search has played so far. A variant can have several searches.
+	// that the searches for the variant's verdict have played so far.
 	Progress func(variant string, positions int)
 	// Judged, unless nil, gets a variant as soon as a search has judged it, on the caller's goroutine. The search then
 	// goes on after a variant that it refuses. Judged misses the variants that come from the cache, or from the built-in
@@ -88,6 +88,7 @@ type solving struct {
 	tape  *realdb.Tape // nil for the built-in database
 	// broken, unless nil, collects the variants that a run has broken, also if their search has failed.
 	broken map[string]bool
+	tried  *int // counts the positions for the verdict on one variant; nil outside that
 }
 
 func (s solving) solve(ctx context.Context) (*Solution, error) {
@@ -151,7 +152,9 @@ func (s solving) searchAll(ctx context.Context, variants []SolvedVariant) (found
 	var wins []string
 	var refusals Refusals
 	for _, v := range variants {
-		verdict, err := s.judge(ctx, v)
+		counting := s
+		counting.tried = new(0)
+		verdict, err := counting.judge(ctx, v)
 		if isFatal(ctx, err) || err != nil && s.Judged == nil {
 			return found, err
 		}
@@ -189,11 +192,11 @@ func (s solving) searchAll(ctx context.Context, variants []SolvedVariant) (found
 }
 
 func (s solving) newSearch(b *Board) *search {
-	tried := 0
+	tried := cmp.Or(s.tried, new(0))
 	return &search{Board: b, limit: MaxPositions, progress: func(added int) {
-		tried += added
+		*tried += added
 		if s.Progress != nil {
-			s.Progress(b.Variant, tried)
+			s.Progress(b.Variant, *tried)
 		}
 	}}
 }

@@ -226,7 +226,7 @@ func TestOnServer_manyLoneWrites(t *testing.T) {
 	solver := Solver{Progress: func(_ string, positions int) { most = max(most, positions) }}
 	text := withFix("postgres", log+guarded+"; "+log+"UPDATE t SET n = n + 1 WHERE id = $i",
 		"sql CREATE TABLE log (who INT, at TIMESTAMPTZ DEFAULT now())")
-	if got := linesOfFix(solver.Verdicts(ctx, parse(t, text))); !strings.Contains(got, "no order") || most > 2500 {
+	if got := linesOfFix(solver.Verdicts(ctx, parse(t, text))); !strings.Contains(got, "no order") || most > 3500 {
 		t.Errorf("%s, after %d positions", got, most)
 	}
 }

@@ -187,7 +187,7 @@ func (r *Report) unchecked(full bool) (out textList) {
 	out.addIf(refused > 0 && r.OnServer, i18n.Sprintf("stories whose SQL was refused (%v)", "SQL 被拒绝的 %v 个场景", i18n.Count(refused)))
 	out.addIf(refused > 0 && !r.OnServer,
 		i18n.Sprintf("stories that need --database (%v)", "需要 --database 的 %v 个场景", i18n.Count(refused)))
-	out.addIf(r.Coverage.loneWrite, i18n.New("a race between a write outside a transaction and its commit (a puzzle tries that)",
+	out.addIf(r.Coverage.loneWrite && (full || len(r.Findings) == 0), i18n.New("a race between a write outside a transaction and its commit (a puzzle tries that)",
 		"事务之外的写入与其提交之间的竞争（谜题会尝试这种情况）"))
 	out.addIf(r.can.endless, i18n.New("the end of a lease", "锁过期"))
 	if r.Unfinished() { // it is too early to say what the lock never does

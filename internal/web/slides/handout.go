@@ -101,6 +101,9 @@ func (t *training) ownPuzzle(p *part) takeaway {
 		item.Run = t.say("variant", prose.Escape(name))
 	}
 	win := game.Win
+	if !game.Unexplained {
+		win += "\n\n" + game.Why
+	}
 	if r := p.attack; r != nil {
 		item.Title, item.Figure, win = p.Title, r.thumbnail(len(r.stills.Steps)-1, duelSize.Ahead), game.Why
 		item.Lockless = inspect.First(r.Recording.Trace, changesOwner) == nil
