@@ -47,6 +47,10 @@ var fixedScripts = []struct {
 	{pg, orders, "UPDATE t SET s = COALESCE(s, 'longer'), n = n + 40000 WHERE id = 2", agrees},
 	{pg, orders, "SELECT id FROM t WHERE n = 40000 OR s = 'longer'", agrees},
 
+	// B may or may not have deleted row 2 before it waits for row 4.
+	{pg, uniqueU, "INSERT INTO t VALUES (4, 4, 0), (2, 2, 0); BEGIN; UPDATE t SET v = 1 WHERE id = 4; B DELETE FROM t; " +
+		"C INSERT INTO t VALUES (3, 2, 0)", refused},
+
 	{pg, money, rounded, agrees},
 	{pg, money, "UPDATE t SET m = 99.995 WHERE id = 2", refused},
 	{pg, money, "INSERT INTO t (id, plain) VALUES (1, 1.5), (2, 1.50); SELECT count(DISTINCT plain) FROM t", agrees},

@@ -79,23 +79,35 @@ func (r *running) checkAnyOrder(candidates []hit) {
 
 // checkNotAwaited refuses a row that a waiting statement may or may not have locked.
 func (r *running) checkNotAwaited(row *row) {
-	isRow := func(h hit) bool { return h.row == row }
-	for _, w := range r.db.waits {
-		if row.lock.exclusive != r.tx && slices.ContainsFunc(w.running.unordered, isRow) {
-			r.doubt(byWholeKey, orderIsOpen)
-		}
+	if slices.ContainsFunc(r.db.waits, func(w *wait) bool { return r.mayHaveLocked(w, row) }) {
+		r.doubt(byWholeKey, orderIsOpen)
 	}
+}
+
+// checkNotChanged refuses a row that a waiting statement may or may not have changed.
+func (r *running) checkNotChanged(row *row) {
+	if slices.ContainsFunc(r.db.waits, func(w *wait) bool { return w.running.st.verb != "SELECT" && r.mayHaveLocked(w, row) }) {
+		r.doubt(byWholeKey, orderIsOpen)
+	}
+}
+
+// mayHaveLocked reports whether a row that is not r's is among those that a waiting statement locks in an unknown order.
+func (r *running) mayHaveLocked(w *wait, row *row) bool {
+	return row.lock.exclusive != r.tx && slices.ContainsFunc(w.running.unordered, func(h hit) bool { return h.row == row })
 }
 
 // duplicateOnPostgres returns the other row that has a unique key, or nil. It waits for a transaction that
 // has changed such a row, but not for one that has only locked it.
 func (r *running) duplicateOnPostgres(ix *index, key []driver.Value, own *row) (same *row, waited bool) {
 	for _, e := range ix.with(key) {
-		switch {
-		case e.row == own, e.isGhost():
-		case r.await(&wait{name: e.row.name(), changed: e.row}):
+		if e.row == own || e.isGhost() {
+			continue
+		}
+		r.checkNotChanged(e.row)
+		if r.await(&wait{name: e.row.name(), changed: e.row}) {
 			return nil, true
-		case !e.deleted:
+		}
+		if !e.deleted {
 			return e.row, false
 		}
 	}
