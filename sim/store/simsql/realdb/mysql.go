@@ -56,10 +56,10 @@ var mySQL = dialect{
 	waits: func(ctx context.Context, l *link, ids []int64) (map[int64]block, error) {
 		return blocks(l.run(ctx, `WITH owners AS (
 			SELECT DISTINCT engine_transaction_id id, thread_id FROM performance_schema.data_locks WHERE lock_type = 'TABLE')
-			SELECT r.processlist_id, b.processlist_id, kind FROM (
-			SELECT r.thread_id r, b.thread_id b, 'row' kind FROM performance_schema.data_lock_waits
+			SELECT r.processlist_id, b.processlist_id, kind, request FROM (
+			SELECT r.thread_id r, b.thread_id b, 'row' kind, requesting_engine_lock_id request FROM performance_schema.data_lock_waits
 			JOIN owners r ON r.id = requesting_engine_transaction_id JOIN owners b ON b.id = blocking_engine_transaction_id
-			UNION SELECT p.owner_thread_id, g.owner_thread_id, IF(object_type = 'USER LEVEL LOCK', 'advisory', 'table')
+			UNION SELECT p.owner_thread_id, g.owner_thread_id, IF(object_type = 'USER LEVEL LOCK', 'advisory', 'table'), ''
 			FROM performance_schema.metadata_locks p JOIN performance_schema.metadata_locks g USING (object_type, object_name)
 			WHERE p.lock_status = 'PENDING' AND g.lock_status = 'GRANTED' AND p.object_schema <=> g.object_schema
 			AND p.owner_thread_id <> g.owner_thread_id) w

@@ -19,18 +19,24 @@ import (
 type block struct {
 	kind string  // advisory for a session lock; otherwise the server's own word
 	by   []int64 // the connections in its way, in order; none if the server does not say
+	lock string  // MySQL's id for the request of a row's lock, which tells one wait from the next; otherwise empty
 }
 
 const advisory = "advisory"
 
-func (b block) equal(o block) bool { return b.kind == o.kind && slices.Equal(b.by, o.by) }
+func (b block) equal(o block) bool {
+	return b.kind == o.kind && b.lock == o.lock && slices.Equal(b.by, o.by)
+}
 
-// blocks reads rows of a waiter, a blocker and a kind.
+// blocks reads rows of a waiter, a blocker, a kind and, optionally, a lock.
 func blocks(rows [][]driver.Value, err error) (map[int64]block, error) {
 	found := map[int64]block{}
 	for _, row := range rows {
 		waiter, _ := row[0].(int64)
 		b := block{kind: fmt.Sprint(row[2]), by: found[waiter].by}
+		if len(row) > 3 {
+			b.lock = fmt.Sprint(row[3])
+		}
 		if blocker, named := row[1].(int64); named {
 			b.by = slices.Compact(slices.Sorted(slices.Values(append(b.by, blocker))))
 		}
@@ -182,7 +188,8 @@ func (db *DB) calm() (d time.Duration) {
 // hasMoved reports whether a waiter has run. Moving up in the queue of a session lock does not count.
 func (s *session) hasMoved(before block) bool {
 	isNew := func(id int64) bool { return !slices.Contains(before.by, id) }
-	return s.answer != nil || s.block.kind != advisory && (s.block.kind != before.kind || slices.ContainsFunc(s.block.by, isNew))
+	isOther := s.block.kind != before.kind || s.block.lock != before.lock
+	return s.answer != nil || s.block.kind != advisory && (isOther || slices.ContainsFunc(s.block.by, isNew))
 }
 
 // deliver hands out the answers: the actor's, and then the others in the order of sending.

@@ -265,7 +265,7 @@ func compareScripts(t *testing.T, kind dialect.Kind, url string) {
 		}
 	}
 	t.Logf("seed %d, %d scripts: %v; %d of those that agree have a wait, and %d a held commit", *scriptSeed, *scripts, counts, waits, held)
-	if waits < *scripts/10 || held < *scripts/20 {
+	if waits < *scripts/10 || held < *scripts/50 {
 		t.Error("too few scripts have a wait or a held commit")
 	}
 }

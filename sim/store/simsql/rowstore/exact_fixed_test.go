@@ -22,7 +22,8 @@ const (
 	overtaken = "INSERT INTO t VALUES (2, 2, 0), (4, 4, 0); BEGIN; UPDATE t SET v = 1 WHERE u = 2; B BEGIN; B "
 	probed    = " WHERE u = 2 AND v = 0; COMMIT; C SELECT v FROM t WHERE id = 2 FOR UPDATE NOWAIT; " +
 		"C SELECT v FROM t WHERE u = 2 FOR UPDATE NOWAIT"
-	twoRows = "INSERT INTO t (k) VALUES (1), (2); INSERT INTO t (k) VALUES (3); SELECT id, no, k FROM t"
+	repeatable = "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ"
+	twoRows    = "INSERT INTO t (k) VALUES (1), (2); INSERT INTO t (k) VALUES (3); SELECT id, no, k FROM t"
 )
 
 // fixedScripts cover what the random scripts never draw. A statement of the session B or C begins with its name.
@@ -70,6 +71,10 @@ var fixedScripts = []struct {
 	{innodb, plainU, overtaken + "SELECT v FROM t" + strings.Replace(probed, ";", " FOR UPDATE;", 1), agrees},
 	{innodb, uniqueU, overtaken + "SELECT v FROM t" + strings.Replace(probed, ";", " FOR UPDATE;", 1), agrees},
 
+	// When A's statement times out, C begins a new wait, for the gap that A keeps in place of its row.
+	{innodb, plainU, repeatable + "; B " + repeatable + "; BEGIN; B BEGIN; B SELECT v FROM t WHERE u = 2 FOR UPDATE; " +
+		"INSERT INTO t VALUES (2, 2, 0); C INSERT INTO t VALUES (2, 3, 0); a minute", agrees},
+
 	{innodb, orders, "DELETE FROM t WHERE id = 9223372036854775807 + 1", refused},
 	{innodb, orders, "UPDATE t SET n = 1 WHERE id = 1 / 0", refused},
 	{innodb, orders, "SELECT id FROM t WHERE id = 9223372036854775807 + 1", refused},
@@ -89,7 +94,9 @@ func compareFixedScripts(t *testing.T, kind dialect.Kind, server *realdb.Server)
 		p.prepare(s.schema)
 		for text := range strings.SplitSeq(c.script, "; ") {
 			m := move{"A", simsql.Statement{Text: text, Line: 1}}
-			if text[1] == ' ' {
+			if text == "a minute" {
+				m = move{}
+			} else if text[1] == ' ' {
 				m.session, m.statement.Text = text[:1], text[2:]
 			}
 			s.moves, s.results = append(s.moves, m), append(s.results, p.play(m))
