@@ -63,6 +63,7 @@ var fixedScripts = []struct {
 	{innodb, stamped, "INSERT INTO t (id) VALUES (1); UPDATE t SET at = now(); UPDATE t SET at = NULL; UPDATE t SET at = NULL", agrees},
 	{innodb, stamped, "INSERT INTO t (id) VALUES (1); UPDATE t SET n = 1; UPDATE t SET at = NULL", agrees},
 	{innodb, stamped, "INSERT INTO t (id) VALUES (1); UPDATE t SET n = 1; UPDATE t SET at = now()", refused},
+	{innodb, strings.Replace(stamped, "n INT", "n INT DEFAULT 1", 1), "INSERT INTO t (id, n) VALUES (1, NULL); UPDATE t SET n = n + 1", refused},
 
 	{innodb, plainU, overtaken + "UPDATE t SET v = 2" + probed, agrees},
 	{innodb, uniqueU, overtaken + "UPDATE t SET v = 2" + probed, agrees},

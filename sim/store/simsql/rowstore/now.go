@@ -70,8 +70,15 @@ func (t *table) hasUnknownOrder(ix *index) bool {
 }
 
 // checkUnchanged refuses an UPDATE on InnoDB that changes nothing in a row but the time, which may be the same as before.
-func (r *running) checkUnchanged() {
+// It also refuses a NULL that replaces a NULL in a column with a default: MySQL can take that for a change, and then
+// applies ON UPDATE CURRENT_TIMESTAMP.
+func (r *running) checkUnchanged(values []driver.Value) {
+	columns := r.st.table.columns
+	stamps := slices.ContainsFunc(columns, func(c column) bool { return c.stamped })
 	for _, a := range r.st.set {
+		if i := a.column.place; stamps && values[i] == nil && columns[i].initial != nil {
+			r.doubt("leave ON UPDATE out of the table", "MySQL may count the row as changed, although %s stays NULL", columns[i].name)
+		}
 		if a.value.isNow() {
 			r.doubt("leave now() out of the statement",
 				"only the time in %s decides whether MySQL counts the row as changed", a.column.column.text)

@@ -248,7 +248,7 @@ func (r *running) modify() (affected int64) {
 func (r *running) change(h hit) int64 {
 	t, values := r.st.table, r.assign(h.values)
 	if r.db.innodb() && compareAll(values, h.values) == 0 {
-		r.checkUnchanged()
+		r.checkUnchanged(values)
 		r.unchanged = true
 		if r.tx.snapshot >= 0 && compareAll(h.row.at(r.tx, r.tx.snapshot), values) != 0 {
 			r.tx.touched = append(r.tx.touched, h.row)
