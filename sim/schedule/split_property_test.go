@@ -32,7 +32,8 @@ func newLoneWrites(store string, seed uint64) loneWrites {
 			{"UPDATE t SET chosen = " + ifOwn},
 			{"x = UPDATE t SET chosen = 0 WHERE id = 3", "if x = 1 UPDATE t SET chosen = 1 WHERE id = " + own},
 			{"x = UPDATE t SET chosen = 0 WHERE id = 3 AND chosen > 0", "if x = 1 UPDATE t SET chosen = 1 WHERE id = " + own},
-			{"x = DELETE FROM t WHERE id = 3", "if x = 1 INSERT INTO t VALUES (1" + own + ", 1)"},
+			// Next to the deleted row, a wait would depend on when InnoDB purges that row.
+			{"x = DELETE FROM t WHERE id = 3", "if x = 1 INSERT INTO t VALUES (-" + own + ", 1)"},
 		}
 		f.clients[i] = choices[(int(seed)+i*r.IntN(2))%len(choices)]
 		if r.IntN(3) == 0 {
