@@ -56,7 +56,7 @@ func TestSetupOf_reversesNameOf(t *testing.T) {
 	p := &player{PlayerPage: &site.PlayerPage{Setup: want, Options: runpage.Options{Variant: "v*"}}}
 	for _, name := range []string{nameOf(want.Variant, want.Change), "v*"} {
 		if got := p.setupOf(name); got.Variant != "v" || !got.Change.Equal(want.Change) {
-			t.Errorf("%s gives %q", name, got)
+			t.Errorf("%s gives %+v", name, got)
 		}
 	}
 }
